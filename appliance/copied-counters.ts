@@ -76,24 +76,15 @@ export class CopiedCounters {
    */
   async findLost(mediaCallIds: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const { own, partner, clock, log } = this.#options;
-    let ids = this.#encrypted()
-      .map(({ mediaCallId }) => mediaCallId)
-      .filter((id) => mediaCallIds.has(id));
+    const calls = this.#encrypted().filter(({ mediaCallId }) => mediaCallIds.has(mediaCallId));
+    const ids = calls.map(({ mediaCallId }) => mediaCallId);
     try {
       const before = await partner?.read(ids);
-      // Until the numbers of packets have begun anew, nobody can count wrongly.
-      const isYoung = (id: string): boolean => goesOnCounting(before?.get(id) ?? '', '');
-      ids = ids.filter((id) => !isYoung(id));
-      // What came here is written down for the first time.
-      await this.#writeDown(ids);
+      // What came here is written down for the first time; all at once, since somebody may hear nothing meanwhile.
+      await Promise.all(calls.map((call) => this.#writeDown(call)));
       if (ids.length > 0) await clock.sleep(WRITTEN_MS);
       const now = await own.read(ids);
-      return new Set(
-        ids.filter((id) => {
-          const [was, is] = [before?.get(id), now.get(id)];
-          return was === undefined || is === undefined || !goesOnCounting(was, is);
-        }),
-      );
+      return new Set(ids.filter((id) => !goesOnCounting(before?.get(id) ?? '', now.get(id) ?? '')));
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
       return new Set(ids);
@@ -129,21 +120,19 @@ export class CopiedCounters {
     if (!isPartnerThere()) this.#toldMs.clear();
     const isOld = (id: string): boolean =>
       clock.monotonicMs() - (this.#toldMs.get(id) ?? -Infinity) >= OLD_AFTER_MS;
-    if (isPartnerThere()) await this.#writeDown([...isOpen].filter(isOld));
+    // One after the other: others have orders for the relay.
+    for (const call of this.#encrypted())
+      if (!this.#isStopped && isPartnerThere() && isOld(call.mediaCallId)) await this.#writeDown(call);
     if (!this.#isStopped) this.start();
   }
 
-  /** One after the other: others have orders for the relay. */
-  async #writeDown(ids: readonly string[]): Promise<void> {
+  /** Never rejects. */
+  async #writeDown({ mediaCallId, caller }: CallState): Promise<void> {
     const { media, log } = this.#options;
-    for (const { mediaCallId, caller } of this.#encrypted()) {
-      if (this.#isStopped) return;
-      if (!ids.includes(mediaCallId)) continue;
-      try {
-        await media.writeDown({ mediaCallId, legTag: caller.legId });
-      } catch (error) {
-        log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
-      }
+    try {
+      await media.writeDown({ mediaCallId, legTag: caller.legId });
+    } catch (error) {
+      log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
     }
   }
 }

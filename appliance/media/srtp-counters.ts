@@ -17,6 +17,10 @@ const INDEXES = ['in_srtp_index', 'in_srtcp_index', 'out_srtp_index', 'out_srtcp
 const APART_MAX = 32_768;
 /** A number of RTCP is never used again, and may be skipped: more than are sent until the next record. */
 const RTCP_AHEAD = 1000;
+/** One packet each 10 ms; nobody sends speech more often. */
+const PACKETS_PER_SECOND_MAX = 100;
+/** Times are whole seconds, by the clocks of two nodes. */
+const UNSURE_SECONDS = 3;
 
 /** Each stream once: the party that sends it has its way in, the one that hears it its way out. */
 function readStreams(record: string): readonly Stream[] {
@@ -53,18 +57,44 @@ export function missingCounters(record: string): string | undefined {
   return streams.length === 0 ? undefined : `,${KNOWN}${JSON.stringify(streams)}`;
 }
 
+/** Of each port of the call. */
+function readNumbers(record: string, name: 'last_packet' | 'stats-errors'): readonly number[] {
+  return [...record.matchAll(new RegExp(`"${name}":"(\\d+)"`, 'g'))].map(([, value]) => Number(value));
+}
+
+/** How many packets a party can have sent between two records. */
+function packetsBetween(before: string, now: string): number {
+  const secondOf = (record: string): number => Math.max(0, ...readNumbers(record, 'last_packet'));
+  return (Math.abs(secondOf(now) - secondOf(before)) + UNSURE_SECONDS) * PACKETS_PER_SECOND_MAX;
+}
+
+/** It counts as an error each packet that it cannot decrypt. */
+function hasNewErrors(before: string, now: string): boolean {
+  const known = readNumbers(before, 'stats-errors');
+  return readNumbers(now, 'stats-errors').some((errors, port) => errors > (known[port] ?? 0));
+}
+
 /**
+ * A copy guesses the number that is nearest to the one it knows. That is right for a stream that went on steadily, and not for
+ * too long. A sender may also leap, as a carrier's does when it switches to another source: then nobody knows how often its numbers
+ * have begun anew.
  * @param before what the relay that had the call has written down last
- * @param now what the one that has it now has written down since
+ * @param now what the one that has it now has written down since; empty: nothing
  * @returns whether it goes on counting where the other was; false also when that had written nothing of it yet
  */
 export function goesOnCounting(before: string, now: string): boolean {
   const streams = new Map(readStreams(now).map((stream) => [stream['ssrc'], stream]));
   const known = readStreams(before);
-  const isKept = (stream: Stream, name: (typeof INDEXES)[number]): boolean =>
-    indexOf(stream, name) - indexOf(streams.get(stream['ssrc']), name) < APART_MAX;
+  const aheadMax = packetsBetween(before, now);
+  const isKept = (stream: Stream, name: (typeof INDEXES)[number]): boolean => {
+    const [was, is] = [indexOf(stream, name), indexOf(streams.get(stream['ssrc']), name)];
+    // Who begins to count is right until the numbers begin anew for the first time.
+    if (was === 0 || is === 0) return was < APART_MAX;
+    return aheadMax < APART_MAX && is >= was && is - was <= aheadMax;
+  };
   return (
     known.length > 0 &&
+    !hasNewErrors(before, now) &&
     known.every((stream) => isKept(stream, 'in_srtp_index') && isKept(stream, 'out_srtp_index'))
   );
 }

@@ -265,6 +265,11 @@ export class Box {
     await machine.signalAll('SIGCONT');
   }
 
+  /** As `freeze`, until its power is cut. Resolves when it stands. */
+  async hang(nodeId: string): Promise<void> {
+    await this.#getOn(nodeId).signalAll('SIGSTOP');
+  }
+
   /** One service of a node stands still for a time. */
   async freezeService(nodeId: string, service: string, forMs: number): Promise<void> {
     const params = { service, signal: 'SIGSTOP', thawAfterMs: forMs };

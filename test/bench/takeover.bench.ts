@@ -92,19 +92,12 @@ const GAP_MS = 150;
 const ASK_EVERY_MS = 40;
 const ASK_FOR_MS = 1000;
 const ANSWER_MS_MAX = 8000;
-const FREEZE_MS = 15_000;
+/** Each question takes from what is measured. */
+const KNOWN_EVERY_MS = 100;
 const AT_ONCE = 10;
 
 type Death = 'power' | 'cable' | 'frozen';
 const DEATHS: readonly Death[] = ['power', 'cable', 'frozen'];
-
-/** Whatever it was, the node is without power afterwards. */
-async function die(box: Box, death: Death): Promise<void> {
-  if (death === 'power') await box.kill('a');
-  else if (death === 'cable') await box.unplug('a');
-  // It thaws when it has long been switched off.
-  else void box.freeze('a', FREEZE_MS).catch(() => undefined);
-}
 
 function hears(call: CallReport | undefined): boolean {
   return call?.progress === 'up' && call.audio.heard.length > 2;
@@ -180,9 +173,8 @@ class TakeoverBench {
     const queue = await this.#ward.queue('b');
     const all = (await this.#ward.callCount('a')) + (await this.#ward.callCount('b'));
     await this.#ward.forgetHeard();
-    const diedMs = await this.#ward.nowMs();
     const asked = this.#ward.ask(ASK_FOR_MS, ASK_EVERY_MS, ANSWER_MS_MAX);
-    await die(this.#box, death);
+    const diedMs = await this.#die(death);
     await this.#waitUntilKnown(all);
     add('knownAfterMs', (await this.#ward.nowMs()) - diedMs);
     await clock.sleep(RING_MS_MAX);
@@ -206,6 +198,14 @@ class TakeoverBench {
     await this.#ward.bringBack('a');
     await this.#moveThereAndBack(scene.talking);
     await this.#ward.clear();
+  }
+
+  /** @returns when it fell silent, which on a busy machine is long after the order */
+  async #die(death: Death): Promise<number> {
+    await (death === 'frozen' ? this.#box.hang('a') : this.#box.unplug('a'));
+    const diedMs = await this.#ward.nowMs();
+    if (death === 'power') await this.#box.kill('a');
+    return diedMs;
   }
 
   async #look(): Promise<Seen> {
@@ -232,10 +232,14 @@ class TakeoverBench {
   }
 
   async #waitUntilKnown(all: number): Promise<void> {
-    await waitFor('the survivor knows all calls', async () => {
-      const count = await this.#ward.callCount('b');
-      return count >= all || notYet(`${String(count)} of ${String(all)}`);
-    }).catch((error: unknown) => {
+    await waitFor(
+      'the survivor knows all calls',
+      async () => {
+        const count = await this.#ward.callCount('b');
+        return count >= all || notYet(`${String(count)} of ${String(all)}`);
+      },
+      { intervalMs: KNOWN_EVERY_MS },
+    ).catch((error: unknown) => {
       this.#context.say(String(error));
     });
   }
@@ -301,6 +305,7 @@ class TakeoverBench {
         this.#context.say(`no answer: ${protocol}, sent ${(sentMs - diedMs).toFixed(0)} ms after the death`);
         continue;
       }
+      if (sentMs + tookMs < diedMs) continue;
       const isFirst = sentMs - diedMs <= GAP_MS;
       const metric =
         protocol !== 'udp' ? 'inviteDelayStreamMs' : isFirst ? 'inviteDelayMs' : 'inviteDelayLaterMs';

@@ -96,6 +96,19 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
     assert.equal(missed(await look()), before);
   });
 
+  it('is heard again at the other node when numbers have leapt since the copy was made', async () => {
+    for (const [from, to, parties, numbers] of [
+      ['a', 'b', [patient()], 80_000],
+      ['b', 'a', [patient(), seat()], 65_536],
+    ] as const) {
+      await isCopied(from, to);
+      for (const [farm, , call] of parties) await farm.order({ do: 'skip', call, numbers });
+      await lab.talk(patient(), seat());
+      await box.move('a', from);
+      await lab.talk(patient(), seat());
+    }
+  });
+
   it('goes on when the cable of a node that lives is pulled, before anybody can reach the phone', async (t) => {
     await isCopied('a', 'b');
     const before = await look();

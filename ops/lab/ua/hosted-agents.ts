@@ -63,6 +63,9 @@ export class HostedAgents {
     reset: ({ call }) => {
       this.#getCall(call).rtp.reset();
     },
+    skip: ({ call, numbers }) => {
+      this.#getCall(call).rtp.skip(numbers);
+    },
     report: ({ call }) => this.#getCall(call).report(),
     invite: ({ call }) => inviteOf(this.#getCall(call)),
   };

@@ -72,6 +72,8 @@ export interface RtpOptions {
 
 const HEADER_BYTES = 12;
 const HEARD_EVERY_MS = 200;
+/** Whoever decrypts follows a step of less than half of all numbers (RFC 3711 3.3.1). */
+const SKIPPED_AT_ONCE = 20_000;
 const HEARD_MAX = 3000;
 const SSRCS_MAX = 64;
 /** RTP and RTCP on one port: RFC 5761 4. */
@@ -108,6 +110,7 @@ export class RtpStream {
   #sequence: number;
   #timestamp: number;
   #ticks = 0;
+  #numbersToSkip = 0;
   #isPausing = true;
   #remote: RtpRemote | undefined;
   #packet = Buffer.alloc(0);
@@ -192,6 +195,11 @@ export class RtpStream {
     );
   }
 
+  /** The next packets leave out so many numbers together: a call grows old in a moment. */
+  skip(numbers: number): void {
+    this.#numbersToSkip += numbers;
+  }
+
   report(): RtpReport {
     const ledgers = [...this.#ledgers.values()];
     const sum = (of: (ledger: SequenceLedger) => number): number =>
@@ -238,7 +246,9 @@ export class RtpStream {
   }
 
   #send(packet: Buffer, { port, address }: RtpRemote): void {
-    this.#sequence = (this.#sequence + 1) & 0xffff;
+    const skipped = Math.min(this.#numbersToSkip, SKIPPED_AT_ONCE);
+    this.#numbersToSkip -= skipped;
+    this.#sequence = (this.#sequence + skipped + 1) & 0xffff;
     packet.writeUInt16BE(this.#sequence, 2);
     this.#sent += 1;
     const { loseEvery } = this.#options;

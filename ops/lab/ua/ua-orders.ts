@@ -103,6 +103,8 @@ export type UaOrder =
       readonly do: 'answer' | 'hangUp' | 'reinvite' | 'reset' | 'report' | 'invite';
       readonly call: string;
     }
+  /** Sequence numbers of its RTP, with the next few packets; 65,536 are one roll-over. */
+  | { readonly do: 'skip'; readonly call: string; readonly numbers: number }
   | { readonly do: 'reject'; readonly call: string; readonly status: number }
   /** @returns status of the re-INVITE */
   | {

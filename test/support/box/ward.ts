@@ -58,6 +58,9 @@ const PROTOCOLS = ['udp', 'tcp', 'tls'] as const;
 /** Two cores cannot carry a packet each 20 ms of so many: every fifth party sends so, the others each 100 ms. */
 const EVERY_PACKET = 5;
 const SPARSE = 5;
+const FIRST_SEQUENCE = 1000;
+/** From there to roll-over 0, 1 and 2. */
+const SKIPPED_NUMBERS = [0, 80_000, 140_000];
 
 /** Sends a packet each 20 ms, so that a gap is seen to the packet. */
 export function sendsAll(index: number): boolean {
@@ -74,6 +77,7 @@ function kindOf(index: number, node: SiteNodeId): Partial<AgentOrder> {
     // As phones are set up here (docs/telephony.md): registered at both.
     backup: { address: SERVICE_ADDRESSES[node === 'a' ? 'b' : 'a'], port },
     rtpEvery: sendsAll(index) ? 1 : SPARSE,
+    firstSequence: FIRST_SEQUENCE,
     isSecure: index % 3 === 1,
     codecs: index % 3 === 2 ? ['PCMU'] : ['PCMA'],
   };
@@ -142,6 +146,7 @@ export class Ward {
           address: '10.77.0.20',
           port: 5060 + index * 10,
           codecs: ['PCMA'],
+          firstSequence: FIRST_SEQUENCE,
         },
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       });
@@ -163,6 +168,7 @@ export class Ward {
     const isHeard = ({ audio, progress }: CallReport): boolean => progress === 'up' && audio.received > 5;
     const isUp = ({ progress }: CallReport): boolean => progress === 'up';
     const busy = await this.#dial(talking + held, isHeard);
+    await this.#age(busy.slice(0, talking));
     const heldNumbers = busy.slice(talking);
     const seats = await this.seats();
     for (const number of heldNumbers) {
@@ -184,6 +190,20 @@ export class Ward {
       ringing: rung,
       queued: waiting,
     };
+  }
+
+  /** Of the calls that one party encrypts a third each stand at roll-over 0, 1 and 2, both ways. */
+  async #age(talking: readonly string[]): Promise<void> {
+    const [patients, seats] = [await this.patients(), await this.seats()];
+    const sealed = talking.filter((number) => this.isSealed(seats.get(number)?.agent));
+    for (const number of sealed) {
+      const [patient, seat] = [patients.get(number), seats.get(number)];
+      if (patient === undefined || seat === undefined) continue;
+      // Whatever the phone signals by: that changes with each third seat.
+      const numbers = SKIPPED_NUMBERS[Math.floor(this.#indexOf(seat.agent) / 9) % 3] ?? 0;
+      await this.#trunk.order({ do: 'skip', call: patient.id, numbers });
+      await this.#phones.order({ do: 'skip', call: seat.id, numbers });
+    }
   }
 
   /** Everybody hangs up; who rang goes home. */
@@ -239,7 +259,7 @@ export class Ward {
   }
 
   async callCount(node: SiteNodeId): Promise<number> {
-    return ((await this.#box.askCalls(node, 'calls', {})) as readonly unknown[]).length;
+    return ((await this.#box.askCalls(node, 'status', {})) as { readonly calls: number }).calls;
   }
 
   /** The seat's phone encrypts, and the carrier does not. */

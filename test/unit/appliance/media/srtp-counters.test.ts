@@ -31,6 +31,13 @@ const at = (one: number, two: number): string =>
     ],
   );
 
+/** With what it says of a port: when the last packet came, and how many it could not use. */
+const after = (seconds: number, written: string, errors = 0): string =>
+  JSON.stringify({
+    ...(JSON.parse(written) as object),
+    'stream-0': { last_packet: String(seconds), 'stats-errors': String(errors) },
+  });
+
 spec('how far encrypted streams are', (it) => {
   it('is added where the next relay reads it: each stream once, and RTCP ahead of what may have been sent since', () => {
     const written = at(65_859, 70_000);
@@ -59,11 +66,20 @@ spec('how far encrypted streams are', (it) => {
   it('is right at the next relay when it counts on, and wrong when it has begun anew', () => {
     const before = at(65_859, 70_000);
     assert.ok(goesOnCounting(before, at(65_859, 70_000)), 'no packet has come yet');
-    assert.ok(goesOnCounting(before, at(66_900, 71_100)));
-    assert.not.ok(goesOnCounting(before, at(900, 71_100)), 'the phone is not heard');
-    assert.not.ok(goesOnCounting(before, at(66_900, 5100)), 'the phone hears nothing');
+    assert.ok(goesOnCounting(before, after(22, at(66_900, 71_100))));
+    assert.not.ok(goesOnCounting(before, after(22, at(900, 71_100))), 'the phone is not heard');
+    assert.not.ok(goesOnCounting(before, after(22, at(66_900, 5100))), 'the phone hears nothing');
     assert.not.ok(goesOnCounting(before, record([], [])), 'it knows of no stream');
     assert.not.ok(goesOnCounting(record([], []), at(900, 0)), 'nobody knows where the call was');
     assert.ok(goesOnCounting(at(900, 0), record([], [])), 'low numbers are right without being copied');
+  });
+
+  it('is unknown when a sender has leapt since the copy was made, or that is too long ago', () => {
+    const before = at(1000, 9000);
+    assert.ok(goesOnCounting(before, after(310, at(16_500, 24_500))), 'as old as a copy gets');
+    assert.not.ok(goesOnCounting(before, after(10, at(1500, 24_500))), 'further than packets can have come');
+    assert.not.ok(goesOnCounting(before, after(10, at(1500, 8000))), 'behind the copy');
+    assert.not.ok(goesOnCounting(before, after(10, at(1500, 9500), 1)), 'whole turns: it cannot decrypt');
+    assert.not.ok(goesOnCounting(before, after(1320, at(1464, 9464))), 'a whole turn has passed');
   });
 });
