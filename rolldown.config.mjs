@@ -3,6 +3,7 @@
  * start costs, and callers wait for it when a process has died.
  */
 import { resolve } from 'node:path';
+import { shareShapes } from './ops/setup/share-shapes.mjs';
 
 const here = import.meta.dirname;
 
@@ -27,12 +28,20 @@ const quieten = {
   },
 };
 
+/** Last of all: the bundler takes out what adds nothing. */
+const shapes = {
+  name: 'shapes',
+  generateBundle(_options, bundle) {
+    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code);
+  },
+};
+
 export default Object.entries(PROGRAMS).map(([name, main]) => ({
   input: resolve(here, `dist/${main}.js`),
   platform: 'node',
   // A part of it is machine code, which lies in its own folder.
   external: ['@node-rs/argon2'],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
-  plugins: [quieten],
+  plugins: [quieten, shapes],
   logLevel: 'silent',
 }));
