@@ -148,9 +148,11 @@ export class AcceptedDocument<T extends object> {
   }
 
   async #follow(): Promise<void> {
+    const { clock } = this.#options;
     while (!this.#isStopped) {
       await this.look();
-      await this.#options.clock.sleep(FOLLOW_EVERY_MS);
+      // In step with the other documents, so that one question to the store serves all.
+      await clock.sleep(FOLLOW_EVERY_MS - (clock.monotonicMs() % FOLLOW_EVERY_MS));
     }
   }
 

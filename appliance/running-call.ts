@@ -108,6 +108,8 @@ const OLD_INVITE_MS = 6000;
 const RING_MS_MAX = 45_000;
 /** How long a farewell may take when nobody knows its length. */
 const FAREWELL_MS_MAX = 15_000;
+/** Without a reason each abort makes one, with a stack trace. */
+const GONE = new Error('the caller has gone');
 
 function statusOf(error: unknown): number {
   if (isOperatingError(error, 'MEDIA_NO_CODEC')) return 488;
@@ -279,7 +281,7 @@ export class RunningCall {
     // The partner would read that it has ended.
     if (this.#isLetGo) return;
     // Nobody is left to hear the end of it.
-    if (event.kind === 'legEnded' && event.legId === this.#state.caller.legId) this.#hasHungUp.abort();
+    if (event.kind === 'legEnded' && event.legId === this.#state.caller.legId) this.#hasHungUp.abort(GONE);
     this.#events.push(event);
     if (this.#isRunning) return;
     this.#isRunning = true;
@@ -353,7 +355,7 @@ export class RunningCall {
   letGo(): readonly string[] {
     const { caller, other, joining, ringing } = this.#state;
     this.#isLetGo = true;
-    this.#hasHungUp.abort();
+    this.#hasHungUp.abort(GONE);
     this.#music.clear();
     this.#events.length = 0;
     this.#forgetOffers();

@@ -145,10 +145,7 @@ async function keepConnectionsKnown(
     addresses: ownership.status().map(({ address }) => address),
     isHere: (address) => ownership.status().some((one) => one.address === address && one.holder === own.id),
     ...{ facts, clock, log },
-    list: async () => {
-      const files = ['/proc/self/net/tcp', '/proc/self/net/tcp6'];
-      return (await Promise.all(files.map((file) => readFile(file, 'utf8')))).join('');
-    },
+    list: () => readFile('/proc/self/net/tcp', 'utf8'),
     probe: (address, connections) => parts.interface.probe(address, connections),
   });
   for (;;) {

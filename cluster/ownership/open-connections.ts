@@ -11,19 +11,16 @@ export interface OpenConnection {
 }
 
 const ESTABLISHED = '01';
-/** How the kernel writes an IPv4 address of a socket that takes both. */
-const MAPPED = '0000000000000000FFFF0000';
 const ACK = 0x10;
 const HEADER_WORDS = 5;
 const TCP = 6;
 
 /** @param hex as the kernel has it in memory, on a little-endian machine */
 function addressOf(hex: string): string | undefined {
-  const ipv4 = hex.length === 8 ? hex : hex.startsWith(MAPPED) ? hex.slice(MAPPED.length) : '';
-  return ipv4 === '' ? undefined : Buffer.from(ipv4, 'hex').reverse().join('.');
+  return hex.length === 8 ? Buffer.from(hex, 'hex').reverse().join('.') : undefined;
 }
 
-/** @param listed of /proc/net/tcp and tcp6 (proc(5)); other lines are left out */
+/** @param listed of /proc/net/tcp (proc(5)); other lines are left out */
 export function readConnections(listed: string, address: string): readonly OpenConnection[] {
   const found: OpenConnection[] = [];
   for (const line of listed.split('\n')) {

@@ -32,7 +32,7 @@ export interface StrandedConnectionsOptions {
   readonly isHere: (address: string) => boolean;
   /** By service address. */
   readonly facts: Pick<OwnershipFactsPort, 'readPartner' | 'publish'>;
-  /** What the kernel lists: /proc/net/tcp and tcp6. */
+  /** What the kernel lists: /proc/net/tcp. It walks through its whole table for that, which takes milliseconds. */
   readonly list: () => Promise<string>;
   readonly probe: (address: string, connections: readonly OpenConnection[]) => Promise<void>;
   readonly clock: Clock;

@@ -37,6 +37,7 @@ const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
   (SELECT 1 FROM configuration_documents WHERE kind = ? AND is_active = 1)`;
 const FORGET = 'DELETE FROM configuration_documents WHERE kind = ? AND version < ? AND is_active = 0';
 const ACTIVE = 'SELECT * FROM configuration_documents WHERE kind = ? AND is_active = 1';
+const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM configuration_documents WHERE is_active = 1`;
 const PREVIOUS = `SELECT version FROM configuration_documents
   WHERE kind = ? AND is_active = 0 AND activated_wall_ms IS NOT NULL AND rolled_back_wall_ms IS NULL
   ORDER BY activated_wall_ms DESC, version DESC LIMIT 1`;
@@ -69,8 +70,15 @@ function documentOf(row: Row): StoredDocument {
   return { ...versionOf(row), json: String(row['json']) };
 }
 
+function isSameActivation(known: DocumentVersion, { version, sha256, activated_wall_ms }: Row): boolean {
+  return known.version === version && known.sha256 === sha256 && known.activatedWallMs === activated_wall_ms;
+}
+
 export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort {
   readonly #options: RqliteConfigurationDocumentsOptions;
+  /** By kind: what `findActive` has read last. */
+  readonly #lastRead = new Map<string, StoredDocument | undefined>();
+  #allActive: Promise<readonly Row[]> | undefined;
 
   constructor(options: RqliteConfigurationDocumentsOptions) {
     this.#options = options;
@@ -142,8 +150,18 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     return versionOf(await this.#getRow(kind, version));
   }
 
-  findActive(kind: string): Promise<StoredDocument | undefined> {
-    return this.#findActive(kind, 'none');
+  /** Asked each second for each kind: those who ask together share one short question, and a text is read when it is new. */
+  async findActive(kind: string): Promise<StoredDocument | undefined> {
+    this.#allActive ??= this.#query([ALL_ACTIVE], 'none').finally(() => {
+      this.#allActive = undefined;
+    });
+    const row = (await this.#allActive).find((one) => one['kind'] === kind);
+    if (row === undefined) return undefined;
+    const known = this.#lastRead.get(kind);
+    if (known !== undefined && isSameActivation(known, row)) return known;
+    const read = await this.#findActive(kind, 'none');
+    this.#lastRead.set(kind, read);
+    return read;
   }
 
   /** Through the log: a leader that has just been elected may not have read all of it yet. */

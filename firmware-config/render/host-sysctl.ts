@@ -26,6 +26,12 @@ const HOST_SETTINGS: readonly KernelSetting[] = [
       'A twentieth of each second is left to others, so that a relay running wild at real-time priority can be ended.',
   },
   {
+    name: 'kernel.sched_autogroup_enabled',
+    value: '0',
+    reason:
+      'Each service is a session, and sessions would get equal shares whatever Nice= says: a page as much as a call.',
+  },
+  {
     name: 'net.core.rmem_max',
     value: '4194304',
     reason:

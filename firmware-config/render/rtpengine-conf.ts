@@ -79,6 +79,8 @@ export function renderRtpengineConf(site: Site, node: NodeDocument, password: st
     `dtmf-log-dest = 127.0.0.1:${String(site.ports.dtmfLog)}`,
     `port-min = ${String(site.rtp.portMin)}`,
     `port-max = ${String(site.rtp.portMax)}`,
+    '# Expedited Forwarding (RFC 4594 4.1): by it switches let speech pass images and backups.',
+    'tos = 184',
     ...redisLines(site, node, partner, password),
     "# The first packet, offer or answer of a partner's call makes it ours.",
     'active-switchover = true',

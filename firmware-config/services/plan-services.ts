@@ -60,6 +60,7 @@ function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
     user: 'rqlite',
     group: 'rqlite',
     needs: ['interfaces'],
+    niceness: NICENESS.store,
     outOfMemoryScore: OUT_OF_MEMORY.store,
     // It knows no notification; whoever needs it asks /readyz.
     readiness: 'started',
@@ -70,12 +71,19 @@ function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
   };
 }
 
+/**
+ * rtpengine builds and reads the record of a call out of thousands of small pieces. With the allocator that Debian's Redis brings
+ * along that costs a fifth less (docs/adr/0046); where it is missing, the loader says so and goes on.
+ */
+export const RELAY_ENVIRONMENT = { LD_PRELOAD: 'libjemalloc.so.2', G_SLICE: 'always-malloc' } as const;
+
 function planRtpengine(node: NodeDocument, hasPartner: boolean): ServiceSpec {
   const configuration = `${node.paths.config}/rtpengine.conf`;
   return {
     ...COMMON,
     name: 'rtpengine',
     description: 'media relay',
+    environment: RELAY_ENVIRONMENT,
     command: [
       '/usr/bin/rtpengine',
       '--foreground',

@@ -19,11 +19,11 @@ export const OUT_OF_MEMORY = {
 
 /**
  * The order in which processes get a busy core, behind those with a real-time priority (realtime.ts): first those that answer
- * short questions for which a call waits, then who moves addresses in time; a call goes before a page and before the store.
+ * short questions for which a call waits, and who moves addresses in time; then calls, then the store, and pages last.
  * Measured with 50 calls a second on two cores: rtpengine, which waits for Redis at each change of a call, answered in 50 to 150 ms
  * when both had to wait for a core like anybody else, and in 10 to 50 ms since.
  */
-export const NICENESS = { relay: -12, liveState: -12, node: -10, calls: -5 } as const;
+export const NICENESS = { relay: -15, liveState: -15, node: -15, calls: -10, store: -5 } as const;
 
 /** A crash is healed in place after 100 ms: cheaper than moving an address (measured: 180 ms of audio). */
 export const COMMON = {
@@ -65,9 +65,17 @@ export function giveTo(group: string, ...files: readonly string[]): Command[] {
  */
 const YOUNG_GENERATION = ['--min-semi-space-size=16', '--max-semi-space-size=16'];
 
+/** V8 compiles and collects in four more threads, which have the priority of the one that serves calls, and take its core. */
+const ONE_HELPER_THREAD = '--v8-pool-size=1';
+
 /** A program of ours, with everything it imports in one file (rolldown.config.mjs): it starts in half the time. */
 export function ourProgram(node: NodeDocument, name: 'admin' | 'calls' | 'node' | 'sip-engine'): Command {
-  return [node.paths.node, ...YOUNG_GENERATION, `${node.paths.wardline}/artefacts/programs/${name}.js`];
+  return [
+    node.paths.node,
+    ...YOUNG_GENERATION,
+    ONE_HELPER_THREAD,
+    `${node.paths.wardline}/artefacts/programs/${name}.js`,
+  ];
 }
 
 /** With the two documents that most of our processes are started with. */

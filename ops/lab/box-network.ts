@@ -17,7 +17,7 @@ import {
   type Cut,
   type IpBatch,
 } from './network-commands.js';
-import { diesWithParent, inNamespace, run } from './shell.js';
+import { asEquipment, diesWithParent, inNamespace, run } from './shell.js';
 import { DEFAULT_IMPAIRMENT, type Impairment } from './wan/impairment.js';
 import { ShuttleLink } from './wan/shuttle-link.js';
 
@@ -133,7 +133,9 @@ export class BoxNetwork {
   }
 
   #spawn(command: readonly string[]): ChildProcess {
-    const [program, ...args] = diesWithParent(inNamespace(this.#options.plan.hub.namespace, command));
+    const [program, ...args] = diesWithParent(
+      inNamespace(this.#options.plan.hub.namespace, asEquipment(command)),
+    );
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'ignore'], detached: true });
     this.#children.push(child);
     const name = command.slice(0, 4).join(' ');

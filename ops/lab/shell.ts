@@ -19,3 +19,17 @@ export function inNamespace(namespace: string, command: readonly string[]): [str
 export function diesWithParent(command: readonly string[]): [string, ...string[]] {
   return ['setpriv', '--pdeathsig', 'KILL', ...command];
 }
+
+/**
+ * The words that give a command its place on a busy processor; it must run in a session of its own (`detached`). A kernel with
+ * autogroups gives each session the same share, and looks at `nice` only within one (sched(7)): so the session gets it, too.
+ */
+export function withNiceness(niceness: number, command: readonly string[]): [string, ...string[]] {
+  const script = '{ echo "$0" >/proc/self/autogroup; } 2>/dev/null; exec nice -n "$0" "$@"';
+  return ['sh', '-c', script, String(niceness), ...command];
+}
+
+/** Phones, carriers and lines have processors of their own: here they must not wait for those of the nodes. */
+export function asEquipment(command: readonly string[]): [string, ...string[]] {
+  return withNiceness(-15, command);
+}

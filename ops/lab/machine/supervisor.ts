@@ -7,7 +7,7 @@ import { chmod, chown, mkdir, open, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Command, ServiceSpec } from '../../../firmware-config/services/service-spec.js';
-import { run } from '../shell.js';
+import { run, withNiceness } from '../shell.js';
 import { openNotifyReceiver, type NotifyReceiver } from './notify-receiver.js';
 import {
   nextServiceState,
@@ -201,6 +201,7 @@ class SupervisedService {
       watchdogSeconds === undefined ? {} : { WATCHDOG_USEC: String(watchdogSeconds * 1_000_000) };
     const child = spawn(program, args, {
       stdio: ['ignore', log.fd, log.fd],
+      detached: true,
       env: { PATH, ...environment, ...watchdog, NOTIFY_SOCKET: notifySocket },
     });
     this.#child = child;
@@ -256,15 +257,15 @@ class SupervisedService {
     const { openFilesMax, niceness, user, group, moreGroups, capabilities, command } = this.spec;
     const openFiles = Math.min(openFilesMax ?? Infinity, this.#options.openFilesHardMax);
     const files = openFilesMax === undefined ? [] : ['prlimit', `--nofile=${String(openFiles)}`];
-    const limits = ['nice', '-n', String(niceness), ...files];
-    if (user === 'root') return [...limits, ...command] as unknown as Command;
+    const limits = withNiceness(niceness, files);
+    if (user === 'root') return [...limits, ...command];
     const caps = capabilities.map((name) => `+${name}`).join(',');
     const keep = caps === '' ? [] : ['--inh-caps', caps, '--ambient-caps', caps];
     const { uid, gid } = this.#options.findIds(user, group);
     const more = moreGroups.map((name) => String(this.#options.findIds(user, name).gid));
     const groups = more.length === 0 ? ['--init-groups'] : ['--groups', more.join(',')];
     const identity = ['--reuid', String(uid), '--regid', String(gid), ...groups];
-    return [...limits, 'setpriv', ...identity, ...keep, ...command] as unknown as Command;
+    return [...limits, 'setpriv', ...identity, ...keep, ...command];
   }
 
   async #report(what: ServiceReport['what']): Promise<void> {

@@ -1,10 +1,12 @@
 /** How messages of a user agent travel: a UDP socket, or TCP or TLS connections, in both directions. */
 import { createSocket, type Socket } from 'node:dgram';
 import { connect as connectTcp, createServer, isIPv4, type Server, type Socket as TcpSocket } from 'node:net';
-import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
+import { connect as connectTls, createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { RecentMap } from './recent-map.js';
 import { takeFromStream } from './sip-text.js';
 
+/** One context for all: after a takeover a hundred phones connect anew. */
+const TRUSTING = { rejectUnauthorized: false, secureContext: createSecureContext() };
 const REPEATED_MAX = 1000;
 /** Of a phone in many calls at once. */
 const UNHEARD_MAX = 50;
@@ -143,8 +145,7 @@ class StreamWire implements Wire {
 
   #connect(to: HostPort): TcpSocket {
     const options = { host: to.address, port: to.port, localAddress: this.#options.local.address };
-    const socket =
-      this.protocol === 'tls' ? connectTls({ ...options, rejectUnauthorized: false }) : connectTcp(options);
+    const socket = this.protocol === 'tls' ? connectTls({ ...options, ...TRUSTING }) : connectTcp(options);
     this.#keep(socket, to);
     socket.setTimeout(PING_MS, () => socket.write('\r\n\r\n'));
     socket.on('close', () => {

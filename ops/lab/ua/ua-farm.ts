@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../../cluster/base/clock.js';
-import { diesWithParent, inNamespace } from '../shell.js';
+import { asEquipment, diesWithParent, inNamespace } from '../shell.js';
 import type { HostPort } from './sip-wire.js';
 import type { AgentOrder, CallOrder, Totals, UaEvent, UaOrder } from './ua-orders.js';
 import type { CallReport } from './ua-call.js';
@@ -15,9 +15,6 @@ interface Waiting {
 }
 
 const ANSWER_MS = 40_000;
-
-/** Phones and carriers have processors of their own: here they must not wait for those of the nodes. */
-const NICENESS = '-10';
 
 export class UaFarm {
   readonly #child: ChildProcess;
@@ -34,7 +31,7 @@ export class UaFarm {
   /** @param namespace undefined: here */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
     const program = fileURLToPath(new URL('ua-main.js', import.meta.url));
-    const words = diesWithParent(['nice', '-n', NICENESS, process.execPath, program]);
+    const words = diesWithParent(asEquipment([process.execPath, program]));
     const [command, ...args] = namespace === undefined ? words : inNamespace(namespace, words);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     const farm = new UaFarm(child, clock);

@@ -5,7 +5,7 @@
 import { createInterface } from 'node:readline';
 import process from 'node:process';
 import { systemRng } from '../../../cluster/base/rng.js';
-import { RealClock } from '../../../cluster/base/clock.js';
+import { RealClock, type Timer } from '../../../cluster/base/clock.js';
 import { HostedAgents } from './hosted-agents.js';
 import type { UaOrder } from './ua-orders.js';
 
@@ -17,11 +17,26 @@ class SharedClock extends RealClock {
   }
 }
 
-function write(line: object): void {
-  process.stdout.write(`${JSON.stringify(line)}\n`);
+/** Each write wakes the reader, on a core that the nodes need. */
+const GATHER_MS = 50;
+
+const clock = new SharedClock();
+let unsent = '';
+let gathering: Timer | undefined;
+
+function flush(): void {
+  gathering?.cancel();
+  gathering = undefined;
+  process.stdout.write(unsent);
+  unsent = '';
 }
 
-const agents = new HostedAgents({ clock: new SharedClock(), rng: systemRng(), onEvent: write });
+function write(line: object): void {
+  unsent += `${JSON.stringify(line)}\n`;
+  gathering ??= clock.schedule(GATHER_MS, flush);
+}
+
+const agents = new HostedAgents({ clock, rng: systemRng(), onEvent: write });
 
 async function answer(line: string): Promise<void> {
   let id: unknown = null;
@@ -33,6 +48,7 @@ async function answer(line: string): Promise<void> {
   } catch (error) {
     write({ id, error: error instanceof Error ? error.message : String(error) });
   }
+  flush();
 }
 
 const input = createInterface({ input: process.stdin });

@@ -48,7 +48,8 @@ export class BenchHospital {
     while (placed < count || clock.monotonicMs() < startMs + seconds * 1000 + TALK_MS + 3000) {
       const nowMs = clock.monotonicMs();
       for (; placed < count && nowMs >= startMs + (placed * 1000) / callsPerSecond; placed += 1) {
-        const node = placed % 4 < 2 ? 'a' : 'b';
+        // Emergencies take turns, too.
+        const node = (placed + Math.floor(placed / emergencyEvery)) % 2 === 0 ? 'a' : 'b';
         const dialled = placed % emergencyEvery === 0 ? '01065129120' : '01065129000';
         const number = `139${String(placed).padStart(8, '0')}`;
         void this.#trunk.call(`carrier-${node}`, dialled, number, { hangUpAfterMs: TALK_MS });
@@ -57,7 +58,7 @@ export class BenchHospital {
         lookMs = nowMs + 1000;
         await this.#collect(trunk, seats);
       }
-      await clock.sleep(5);
+      await clock.sleep(1000 / callsPerSecond - ((clock.monotonicMs() - startMs) % (1000 / callsPerSecond)));
     }
     await this.#collect(trunk, seats, true);
     return { trunk, seats };

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { findFreePort } from '../free-port.js';
+import { RELAY_ENVIRONMENT } from '../../../firmware-config/services/plan-services.js';
 import { RunningProgram } from '../running-program.js';
 import type { TestContext } from '../spec.js';
 
@@ -77,6 +78,7 @@ export class OwnRelay {
   }
 
   #start(): void {
-    this.#program = new RunningProgram('rtpengine', this.#words);
+    const environment = Object.entries(RELAY_ENVIRONMENT).map((pair) => pair.join('='));
+    this.#program = new RunningProgram('env', [...environment, 'rtpengine', ...this.#words]);
   }
 }

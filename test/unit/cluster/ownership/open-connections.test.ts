@@ -8,17 +8,17 @@ import { assert, spec } from '../../../support/spec.js';
 
 const ADDRESS = '10.77.0.11';
 const PHONE = { localPort: 5060, remoteAddress: '10.77.0.105', remotePort: 40_001 };
-/** As the kernel writes them: a listener, a phone, a browser at a socket for both families, another address, one that is closing. */
+/** As the kernel writes them: a listener, a phone, a browser, another address, one that is closing. */
 const LISTED = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 0B004D0A:13C4 00000000:0000 0A 00000000:00000000 00:00000000 00000000 64009        0 1 1 0 100 0 0 10 0
    1: 0B004D0A:13C4 69004D0A:9C41 01 00000000:00000000 02:00000000 00000000 64009        0 2 2 0 20 4 30 10 -1
-   2: 0000000000000000FFFF00000B004D0A:01BB 0000000000000000FFFF00001E004D0A:C350 01 00000000:00000000 00:0 0 0 0 3
+   2: 0B004D0A:01BB 1E004D0A:C350 01 00000000:00000000 00:0 0 0 0 3
    3: 01004D0A:0FA1 02004D0A:9C42 01 00000000:00000000 02:00000000 00000000 64001        0 4 2 0 20 4 30 10 -1
    4: 0B004D0A:13C4 6A004D0A:9C43 08 00000000:00000000 02:00000000 00000000 64009        0 5 2 0 20 4 30 10 -1
 `;
 
 spec('open connections of a service address', (it) => {
-  it('are read from the list of the kernel, of both families', () => {
+  it('are read from the list of the kernel', () => {
     const browser = { localPort: 443, remoteAddress: '10.77.0.30', remotePort: 50_000 };
     assert.equal(readConnections(LISTED, ADDRESS), [PHONE, browser]);
     assert.equal(readConnections('', ADDRESS), []);
