@@ -200,6 +200,11 @@ export async function sendElsewhere(srf: SrfApi, { stackTxnId }: SrfRequest): Pr
   await command(srf, `elsewhere|${stackTxnId}`);
 }
 
+/** Unless this is said again within 2 s, the INVITE goes on as by `sendElsewhere`. @throws when it has no other way, or an answer */
+export async function sayServing(srf: SrfApi, { stackTxnId }: SrfRequest): Promise<void> {
+  await command(srf, `serving|${stackTxnId}`);
+}
+
 /** Says that somebody will adopt the dialog, should this process die: requests in it wait for that. */
 export async function storePayload(srf: SrfApi, dialogId: string, text: string): Promise<void> {
   await command(srf, `payload|${dialogId}\r\n${text}`);

@@ -30,6 +30,7 @@ import {
   forgetDialog,
   isConnected,
   readDialog,
+  sayServing,
   sendElsewhere,
   storePayload,
   takeDialog,
@@ -88,6 +89,8 @@ interface Leg {
   incoming?: Incoming;
   /** He hears ringing. */
   isRungBack?: boolean;
+  /** Until the engine is told again that he is being served. */
+  serving?: Timer;
   /** His INVITE is here again, or nobody waits for it any more. */
   onBack?: () => void;
   outgoing?: OutgoingLeg;
@@ -114,6 +117,8 @@ const LEFT_MS_MAX = 1000;
 /** Live state that hangs, or is started anew, is back by then. */
 const CLAIMED_MS_MAX = 10_000;
 const CLAIM_EVERY_MS = 500;
+/** A quarter of the engine's patience (firmware-config/render/sip-fallback.ts). */
+const SERVING_EVERY_MS = 500;
 /** Registrations that no binding of ours bounds: what a phone may ask for in one request. */
 const CONTACTS_MAX = 10;
 const SUBSCRIPTIONS_AT_ONCE = 20;
@@ -245,6 +250,21 @@ export class DrachtioSignalling implements SignallingPort {
       const headers = { 'Content-Type': 'application/sdp' };
       response.send(early.status, undefined, { headers, body: early.sdp });
     }
+    this.#keepServing(leg);
+  }
+
+  /** Should this process hang while an emergency rings, the engine sends it on (continuity rule 19b). */
+  #keepServing(leg: Leg): void {
+    leg.serving?.cancel();
+    if (leg.incoming === undefined || this.#legs.get(leg.legId) !== leg) return;
+    const next = this.#options.clock.schedule(SERVING_EVERY_MS, () => {
+      this.#keepServing(leg);
+    });
+    leg.serving = next;
+    // Ordinary callers have no other way.
+    sayServing(this.#srf, leg.incoming.request).catch(() => {
+      next.cancel();
+    });
   }
 
   async answer(legId: string, sdp: string): Promise<boolean> {
@@ -733,7 +753,7 @@ export class DrachtioSignalling implements SignallingPort {
     );
     if (leg === undefined) return false;
     this.#await(leg, request, response);
-    if (leg.isRungBack === true) response.send(180, undefined, {});
+    if (leg.isRungBack === true) this.ringBack(leg.legId);
     leg.onBack?.();
     return true;
   }

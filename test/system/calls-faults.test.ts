@@ -389,6 +389,29 @@ spec('calls while something is ill', { deadlineMs: 90_000 }, (it, before) => {
     await goesOn();
   });
 
+  it('call control that stands still while an emergency rings: the partner has it, and the first seat falls quiet', async (t) => {
+    t.defer(async () => {
+      await calm();
+      await lab.isQuiet('b');
+      await lab.phones.order({ do: 'close', agent: '8002' });
+    });
+    const colleague = await lab.plugIn('8002', {}, 'b');
+    await lab.dialCode(colleague, '*12');
+    const patient = await lab.trunk.call('carrier', '01065129120', PATIENT);
+    const rung = await findRinging();
+    // Longer than the engine waits for a word: one that works keeps its caller.
+    await clock.sleep(2500);
+    assert.equal(await lab.ask('b', 'calls'), []);
+    const goesOn = await freeze('calls', ['a'], 9000);
+    await lab.logIn(colleague, '1002');
+    const there = await lab.until(lab.phones, '8002', undefined, rings, 'the seat of b rings', 5000);
+    await lab.phones.order({ do: 'answer', call: there.id });
+    await lab.talk(carrier(patient), party(colleague, there.id));
+    await goesOn();
+    await lab.until(lab.phones, rung.phone.extension, rung.id, isOver, 'the first seat rings no more');
+    await lab.talk(carrier(patient), party(colleague, there.id));
+  });
+
   it('no call control at either node: emergencies are heard by the outside line', async (t) => {
     t.defer(calm);
     const goesOn = await freeze('calls', ['a', 'b'], 8000);

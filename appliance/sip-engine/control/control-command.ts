@@ -122,8 +122,9 @@ export interface ForgetDialogCommand extends Addressed {
   readonly dialogId: string;
 }
 
-export interface SendElsewhereCommand extends Addressed {
-  readonly type: 'elsewhere';
+/** It goes on by its fallback: `elsewhere` now, `serving` unless that is said again in time. */
+export interface FallbackCommand extends Addressed {
+  readonly type: 'elsewhere' | 'serving';
   /** Of an INVITE from the network. */
   readonly transactionId: string;
 }
@@ -147,7 +148,7 @@ export type EngineCommand =
   | SipInDialogCommand
   | SipNewCommand
   | ProxyCommand
-  | SendElsewhereCommand
+  | FallbackCommand
   | DialogCommand;
 
 export type ControlCommand = ConnectionCommand | EngineCommand;
@@ -309,6 +310,7 @@ const PARSERS = new Map<string, (message: Message) => ControlCommand>([
   ['sip', parseSip],
   ['proxy', parseProxy],
   ['elsewhere', ({ id, fields }) => ({ type: 'elsewhere', id, transactionId: fields[0] ?? '' })],
+  ['serving', ({ id, fields }) => ({ type: 'serving', id, transactionId: fields[0] ?? '' })],
   ['adopt', (message) => ({ type: 'adopt', id: message.id, dialogId: dialogIdOf(message) })],
   ['dialogs', parseListDialogs],
   ['payload', parsePayload],

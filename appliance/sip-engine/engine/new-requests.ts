@@ -158,13 +158,27 @@ export class NewRequests {
     else this.give(request, successor);
   }
 
-  /** As if no application answered. @returns false: it has no other way */
-  sendElsewhere(request: ServerRequest): boolean {
-    const isWaiting = request.method === 'INVITE' && request.isNew && !request.isAnswered;
-    if (!isWaiting || !this.#hasFallback(request)) return false;
+  /** It waits for its answer, and has a fallback. */
+  canGoElsewhere(request: ServerRequest): boolean {
+    return request.method === 'INVITE' && request.isNew && !request.isAnswered && this.#hasFallback(request);
+  }
+
+  /** As if no application answered. */
+  sendElsewhere(request: ServerRequest): void {
     this.#table.withdraw(request, true);
     this.#relay(request);
-    return true;
+  }
+
+  /** An application that hangs while the call rings looks like a person who takes his time, unless it promises to speak again. */
+  awaitNextWord(request: ServerRequest): void {
+    const { wheel, settings, identities } = this.#context;
+    if (settings.fallback === undefined) return;
+    request.onHeard();
+    const onDue = new Deadline(() => {
+      // Whoever has the address now has the caller, too.
+      if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
+    });
+    request.deadline = wheel.schedule(settings.fallback.afterMs, onDue);
   }
 
   offer(request: ServerRequest, wanted: Wanted): void {

@@ -56,7 +56,7 @@ export class ServerRequest {
   wanted: Wanted | undefined;
   /** Of a proxied one, which is settled: its targets answer it. */
   proxy: RequestProxy | undefined;
-  /** Runs while no application has it; of one with a fallback, until an application says something. */
+  /** Runs while no application has it; of one with a fallback, while a word of an application is due. */
   deadline: WheelTimer | undefined;
   /** Monotonic ms since when no application has said anything; undefined: one has. */
   silentSinceMs: number | undefined;

@@ -4,7 +4,7 @@
  *
  * Invariant: each request gets a final response within `pendingInviteMs` after its last application is gone.
  */
-import type { SendElsewhereCommand } from '../control/control-command.js';
+import type { FallbackCommand } from '../control/control-command.js';
 import { writeDialogMessage, writeNok, writeOk } from '../control/control-reply.js';
 import { CONTROL_TEXTS } from '../control/control-texts.js';
 import type { Dialog } from '../dialog/dialog.js';
@@ -120,12 +120,19 @@ export class ServerRequests {
     for (const id of loss.lostTransactions) this.#onLost(id);
   }
 
-  /** The application that has it cannot serve it. Where nobody else could, either, it keeps it. */
-  sendElsewhere(application: EngineApplication, { id, transactionId }: SendElsewhereCommand): void {
+  /** Where nobody else could serve it, the application keeps it. */
+  onFallback(application: EngineApplication, { id, type, transactionId }: FallbackCommand): void {
     const request = this.find(transactionId);
-    const isSent = request !== undefined && this.#news.sendElsewhere(request);
+    const hasWay = request !== undefined && this.#news.canGoElsewhere(request);
+    if (hasWay && type === 'elsewhere') this.#news.sendElsewhere(request);
+    else if (hasWay) this.#news.awaitNextWord(request);
     const ids = { messageId: application.newMessageId(), requestId: id };
-    application.send(isSent ? writeOk(ids) : writeNok(ids, CONTROL_TEXTS.nowhereElse));
+    application.send(hasWay ? writeOk(ids) : writeNok(ids, CONTROL_TEXTS.nowhereElse));
+  }
+
+  /** The partner has the address: that applications here say no more of its callers is no fault. */
+  leaveWaiting(addressId: string): void {
+    for (const request of this.#table.waitingAt(addressId)) request.deadline?.cancel();
   }
 
   /** The partner has the address, and has read what waited here: nobody is told, nothing is sent. */

@@ -207,7 +207,8 @@ export class SipEngine {
         this.#proxies.proxy(application, command);
         return;
       case 'elsewhere':
-        this.#servers.sendElsewhere(application, command);
+      case 'serving':
+        this.#servers.onFallback(application, command);
         return;
       case 'adopt':
       case 'dialogs':

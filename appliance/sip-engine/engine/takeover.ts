@@ -172,6 +172,7 @@ export class Takeover {
     if (publisher.generationOf(addressId) >= generation) return false;
     const leftWallMs = clock.wallMs();
     this.#left.set(addressId, leftWallMs);
+    this.#options.servers.leaveWaiting(addressId);
     const onDue = new Deadline(() => {
       if (this.#left.get(addressId) === leftWallMs) this.#forgetStale(addressId);
     });

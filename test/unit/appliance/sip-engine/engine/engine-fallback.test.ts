@@ -141,6 +141,35 @@ spec('a call for which no application answers', (it) => {
     assert.is(colleague.take(), 'INVITE');
   });
 
+  it('rings for as long as its application says that it serves it, and goes to the partner 2 s after the last time', async () => {
+    const { clock, a, b, caller } = makePair();
+    const [hanging, colleague] = [a.application(), b.application()];
+    callEmergency(caller);
+    hanging.answer('INVITE', 180);
+    for (let time = 0; time < 10; time += 1) {
+      hanging.command(`serving|${hanging.last('INVITE').transactionId}`);
+      await clock.advance(1990);
+    }
+    assert.is(colleague.take(), '');
+    await clock.advance(20);
+    assert.is(colleague.take(), 'INVITE');
+    assert.match(hanging.last('CANCEL').sipText, 'Sent elsewhere');
+  });
+
+  for (const end of ['is answered', 'is cancelled', 'has moved with its address'] as const)
+    it(`stays where it is when its application says no more because it ${end}`, async () => {
+      const { clock, a, caller } = makePair();
+      const application = a.application();
+      const call = callEmergency(caller);
+      application.answer('INVITE', 180);
+      application.command(`serving|${application.last('INVITE').transactionId}`);
+      if (end === 'is answered') application.answer('INVITE', 200, {}, SDP);
+      else if (end === 'is cancelled') call.cancel();
+      else assert.ok(a.engine.letGo('a', 9));
+      await clock.advance(3000);
+      assert.is(a.engine.counts().relayed, 0);
+    });
+
   it('goes to the partner at once when the application that let it ring cannot serve it, and never back', async () => {
     const { clock, a, b, caller } = makePair();
     const ill = a.application();
