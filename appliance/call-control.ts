@@ -113,6 +113,8 @@ export interface CallControlOptions {
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
   /** This node was switched on and may not do everything yet (cluster/standing). */
   readonly isIsland: () => Promise<boolean>;
+  /** The DR site serves the hospital: carriers are to bring their callers there (continuity rule 7). */
+  readonly isFenced: () => boolean;
   /** What the partner's relay holds of our calls, and the other way round. */
   readonly onCopies: PartnerOptions['onCopies'];
   /** Of test calls. */
@@ -1336,13 +1338,19 @@ export class CallControl implements SignallingListener, CallHouse {
 
   /** @returns false: he was sent elsewhere, where he has a record; here only when there is nobody else */
   #mayOpen(incoming: IncomingCall, peer: Peer, plan: RoutePlan): boolean {
-    const { signalling, log, isStandby } = this.#options;
+    const { signalling, log, isStandby, isFenced } = this.#options;
     const { legId } = incoming;
     const party = partyOf(incoming, peer);
     if (plan.kind === 'queue' && plan.place.trigger !== undefined) return true;
     if (party.kind === 'trunk' && this.#awaitsEmergency(party)) return true;
     if (isStandby) {
       signalling.refuse(legId, 503, STANDBY_RETRY_SECONDS);
+      return false;
+    }
+    // Without Retry-After: for that time a carrier would bring no emergency either (RFC 3261 21.5.4).
+    if (party.kind === 'trunk' && isFenced()) {
+      signalling.refuse(legId, 503);
+      this.#noteTurnedAway(incoming, peer, 503);
       return false;
     }
     // Who calls outside may call for help, and gets an offer of ours.

@@ -17,7 +17,7 @@ import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
 import { RedisLiveFacts } from '../cluster/live-state/redis-live-facts.js';
-import { isIsland } from '../cluster/standing/standing-watch.js';
+import { findStanding, isIsland } from '../cluster/standing/standing-watch.js';
 import { dispatchSettingsOf } from '../firmware-config/dispatch-settings.js';
 import { panelFiles } from '../firmware-config/panel-files.js';
 import { readApplianceDocuments, type ApplianceDocuments } from '../firmware-config/read-documents.js';
@@ -31,7 +31,7 @@ import { standingFile } from '../firmware-config/standing-file.js';
 import { makeLiveStatePassword } from '../firmware-config/telephony-secrets.js';
 import { sipEngineFiles } from '../firmware-config/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './admin-methods.js';
-import { CallControl } from './call-control.js';
+import { CallControl, type CallControlOptions } from './call-control.js';
 import { CallRecords } from './call-records.js';
 import { EngineWatch } from './engine-watch.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './open-records.js';
@@ -168,6 +168,10 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
   });
 }
 
+function standingOf(file: string): Pick<CallControlOptions, 'isIsland' | 'isFenced'> {
+  return { isIsland: () => isIsland(file), isFenced: () => findStanding(file) === 'fenced' };
+}
+
 function startCalls(control: CallControl, clock: SteadyClock): void {
   control.start();
   followClock(clock, control);
@@ -274,7 +278,7 @@ async function main(): Promise<void> {
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...documents, telephony }, recordings),
     ...{ credentialsOf: (id) => secrets.get(id), onCopies: (copies) => void reconciler.onPartner(copies) },
-    isIsland: () => isIsland(standingFile(node)),
+    ...standingOf(standingFile(node)),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
   await media.start();

@@ -181,7 +181,11 @@ export class RunningCall {
 
   readonly #handlers: Handlers = {
     ringBack: () => {
-      this.#options.signalling.ringBack(this.#state.caller.legId);
+      const { signalling, house } = this.#options;
+      const { legId } = this.#state.caller;
+      signalling.ringBack(legId);
+      // Without a partner a seat that rings here is surer than a line that may be dead.
+      if (isUrgent(this.#state) && house.hasPartnerForCalls()) signalling.keepServing(legId);
       if (this.#state.place !== undefined) this.#answerInTime();
     },
     hearEarly: ({ legId, early }) => void this.#quietly(() => this.#hearEarly(legId, early)),

@@ -349,7 +349,7 @@ export class Takeover {
     void this.#settle();
   }
 
-  /** Fresh keys cost some packets, and a phone that cannot be reached has none: only who would hear nothing gets them. */
+  /** Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. */
   async #rekey(mediaCallIds: ReadonlySet<string>): Promise<void> {
     const { control, counters } = this.#options;
     await control.rekey(await counters.findLost(mediaCallIds));

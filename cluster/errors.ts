@@ -50,9 +50,10 @@ export const clusterErrors = defineErrors({
     retryable: true,
   },
   STORE_CLOSED: {
-    message: 'this node was switched on alone: nobody says that the DR site does not serve the hospital',
+    message:
+      'this node was switched on alone, or is fenced: nobody says that the DR site does not serve the hospital',
     action:
-      'Bring the DR site or its line back; or let two persons say under Nodes that it does not serve. Calls are taken meanwhile.',
+      'If the DR site serves, work there. Else bring it or its line back, or let two persons say under Nodes that it does not serve.',
     retryable: true,
   },
   STORE_REFUSED: {

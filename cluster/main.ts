@@ -117,7 +117,7 @@ async function openOwnership(
       clock,
     }),
     whyUnfit: () => fitness.why,
-    isIsland: () => standing?.standing === 'island',
+    isIsland: () => standing !== undefined && standing.standing !== 'full',
     isCutOff: () => majority.isCutOff,
     isMaster: (home) => vrrp.findState(vrrpInstance(home)) === 'MASTER',
     // In its start-up delay keepalived is BACKUP and takes nothing: an address moved then is nobody's (measured).
@@ -279,6 +279,7 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
     ...{ sentence, daemons, serviceAddresses },
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
     islandSinceWallMs: standing?.islandSinceWallMs ?? null,
+    isFenced: standing?.standing === 'fenced',
   };
 }
 

@@ -36,6 +36,8 @@ export interface NodeReport {
   readonly voters?: readonly VoterStatus[];
   /** Since when nobody says that the node may do everything; absent: it may. */
   readonly islandSinceWallMs?: number;
+  /** It may not because the DR site serves the hospital. */
+  readonly isFenced?: true;
 }
 
 export type NodeStatus =
@@ -104,12 +106,13 @@ function parseVoter(fields: Fields): VoterStatus | undefined {
 export function parseNodeReport(input: unknown): NodeReport {
   const fields = asFields(input);
   const sentence = asText(fields['sentence']);
-  const { islandSinceWallMs } = fields;
+  const { islandSinceWallMs, isFenced } = fields;
   const lists = {
     daemons: asList(fields['daemons'], parseDaemon),
     serviceAddresses: asList(fields['serviceAddresses'], parseServiceAddress),
     ...(fields['voters'] === undefined ? {} : { voters: asList(fields['voters'], parseVoter) }),
     ...(typeof islandSinceWallMs === 'number' ? { islandSinceWallMs } : {}),
+    ...(isFenced === true ? { isFenced: true as const } : {}),
   };
   return sentence === undefined ? lists : { sentence, ...lists };
 }

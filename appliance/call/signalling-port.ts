@@ -258,6 +258,8 @@ export interface SignallingPort {
    * as `ended`. Of any other caller nothing comes of it.
    */
   sendElsewhere(legId: string): void;
+  /** Of a caller who hears ringing: the same happens by itself when this process hangs for 2 s before his answer (rule 19b). */
+  keepServing(legId: string): void;
   /** Rings anew when the SIP engine dies and is back: that is no failure of whoever is called. */
   call(outgoing: OutgoingCall): void;
   /** CANCEL, BYE or a refusal, whichever fits; idempotent, and nothing is heard of the leg after it. */

@@ -80,7 +80,7 @@ function hasNewErrors(before: string, now: string): boolean {
  * have begun anew.
  * @param before what the relay that had the call has written down last
  * @param now what the one that has it now has written down since; empty: nothing
- * @returns whether it goes on counting where the other was; false also when that had written nothing of it yet
+ * @returns whether it goes on counting where the other was; false also when one of them has written nothing of it yet
  */
 export function goesOnCounting(before: string, now: string): boolean {
   const streams = new Map(readStreams(now).map((stream) => [stream['ssrc'], stream]));
@@ -90,10 +90,12 @@ export function goesOnCounting(before: string, now: string): boolean {
     const [was, is] = [indexOf(stream, name), indexOf(streams.get(stream['ssrc']), name)];
     // Who begins to count is right until the numbers begin anew for the first time.
     if (was === 0 || is === 0) return was < APART_MAX;
-    return aheadMax < APART_MAX && is >= was && is - was <= aheadMax;
+    // Up to a whole turn a wrong guess lies behind the copy.
+    return aheadMax < 2 * APART_MAX && is >= was && is - was <= aheadMax;
   };
   return (
     known.length > 0 &&
+    now !== '' &&
     !hasNewErrors(before, now) &&
     known.every((stream) => isKept(stream, 'in_srtp_index') && isKept(stream, 'out_srtp_index'))
   );

@@ -250,18 +250,19 @@ export class DrachtioSignalling implements SignallingPort {
       const headers = { 'Content-Type': 'application/sdp' };
       response.send(early.status, undefined, { headers, body: early.sdp });
     }
-    this.#keepServing(leg);
+    // Each provisional response ends the engine's wait.
+    if (leg.serving !== undefined) this.keepServing(legId);
   }
 
-  /** Should this process hang while an emergency rings, the engine sends it on (continuity rule 19b). */
-  #keepServing(leg: Leg): void {
+  keepServing(legId: string): void {
+    const leg = this.#legs.get(legId);
+    if (leg?.incoming === undefined) return;
     leg.serving?.cancel();
-    if (leg.incoming === undefined || this.#legs.get(leg.legId) !== leg) return;
     const next = this.#options.clock.schedule(SERVING_EVERY_MS, () => {
-      this.#keepServing(leg);
+      this.keepServing(legId);
     });
     leg.serving = next;
-    // Ordinary callers have no other way.
+    // His number has no other way, or he has his answer.
     sayServing(this.#srf, leg.incoming.request).catch(() => {
       next.cancel();
     });

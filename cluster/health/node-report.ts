@@ -25,6 +25,8 @@ export interface NodeReport {
   readonly voters: readonly ReportedVoter[];
   /** Since when nobody says that it may do everything (cluster/standing); null: it may. */
   readonly islandSinceWallMs: number | null;
+  /** It may not because the DR site serves the hospital. */
+  readonly isFenced: boolean;
 }
 
 function listed(words: readonly string[]): string {

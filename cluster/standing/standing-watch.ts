@@ -1,8 +1,6 @@
-/**
- * Finds out whether this node is an island, and tells the other processes of the node by a file. Once full, it stays so until
- * its power goes.
- */
-import { readFile, rename, writeFile } from 'node:fs/promises';
+/** Finds out the standing of this node, again and again, and tells the other processes of the node by a file. */
+import { readFileSync } from 'node:fs';
+import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { decideStanding, type DrStanding, type Standing } from './decide-standing.js';
@@ -20,11 +18,31 @@ export interface StandingWatchOptions {
   readonly log: Log;
 }
 
-const LOOK_EVERY_MS = 500;
+/** An island is in a hurry. For so long both sites take calls when the line between them is back after a promotion. */
+const LOOK_EVERY_MS: Readonly<Record<Standing, number>> = { island: 500, fenced: 2000, full: 5000 };
 
-/** For every process of the node. A node service that has not spoken yet keeps nobody from anything. Never rejects. */
-export async function isIsland(file: string): Promise<boolean> {
-  return (await readFile(file, 'utf8').catch(() => '')) === ('island' satisfies Standing);
+const SENTENCES: Readonly<Record<Standing, string>> = {
+  full: 'this node may do everything',
+  island: 'this node is an island: neither its partner nor the DR site says that it may do everything',
+  fenced: 'this node is fenced: the DR site says that it serves the hospital',
+};
+
+/**
+ * For every process of the node. Synchronous: the file lies in memory, and a call asks before it is taken.
+ * @returns undefined: the node service has not spoken yet
+ */
+export function findStanding(file: string): Standing | undefined {
+  try {
+    const said = readFileSync(file, 'utf8');
+    return said === 'full' || said === 'fenced' ? said : 'island';
+  } catch {
+    return undefined;
+  }
+}
+
+/** Fenced or not. A node service that has not spoken yet keeps nobody from anything. Never rejects. */
+export function isIsland(file: string): Promise<boolean> {
+  return Promise.resolve((findStanding(file) ?? 'full') !== 'full');
 }
 
 export class StandingWatch {
@@ -32,8 +50,10 @@ export class StandingWatch {
   #standing: Standing = 'island';
   /** Null: it is none. */
   #islandSinceWallMs: number | null = null;
+  /** What stands in the file. */
+  #told: Standing | undefined;
   #isConfirmed = false;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: StandingWatchOptions) {
     this.#options = options;
@@ -55,59 +75,58 @@ export class StandingWatch {
   /** Resolves when the others can read it. */
   async start(): Promise<void> {
     const { file, hasReported } = this.#options;
-    const said = await readFile(file, 'utf8').catch(() => undefined);
-    this.#decide(said === undefined ? await hasReported() : said === 'full', undefined);
+    this.#standing = findStanding(file) ?? ((await hasReported()) ? 'full' : 'island');
+    this.#decide(undefined);
     await this.#tell();
-    if (this.standing === 'island') void this.#lookOnAndOn();
+    void this.#lookOnAndOn();
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
   }
 
-  #decide(wasFull: boolean, drSite: DrStanding | undefined): void {
+  #decide(drSite: DrStanding | undefined): void {
     const { hasDrSite, isPartnerFull } = this.#options;
     const view = {
-      wasFull,
+      before: this.#standing,
       hasDrSite,
       drSite,
       isPartnerFull: isPartnerFull(),
       isConfirmed: this.#isConfirmed,
     };
     this.#standing = decideStanding(view);
+    this.#isConfirmed = false;
     if (this.#standing === 'full') this.#islandSinceWallMs = null;
     else this.#islandSinceWallMs ??= this.#options.clock.wallMs();
   }
 
   async #lookOnAndOn(): Promise<void> {
     const { clock, log, askDrSite } = this.#options;
-    const sinceMs = clock.monotonicMs();
-    for (let looks = 0; !this.#isStopped; looks += 1) {
-      const isKnown = this.standing === 'full';
-      if (!isKnown) this.#decide(false, await askDrSite());
-      if (this.standing === 'full') {
-        const afterMs = Math.round(clock.monotonicMs() - sinceMs);
-        if (!isKnown) log.info({ afterMs }, 'this node may do everything');
-        // The others would go on believing the opposite.
-        if (await this.#tell()) return;
+    const { signal } = this.#stopping;
+    let logged: Standing | undefined;
+    for (let looks = 0; !signal.aborted; looks += 1) {
+      this.#decide(await askDrSite());
+      await this.#tell();
+      const { standing } = this;
+      // Each node is an island for a moment when all are switched on at once.
+      if (standing !== logged && (standing !== 'island' || looks > 0)) {
+        log[standing === 'full' ? 'info' : 'error']({}, SENTENCES[standing]);
+        logged = standing;
       }
-      const text =
-        'this node is an island: neither its partner nor the DR site says that it may do everything';
-      if (looks === 1 && this.standing === 'island') log.error({}, text);
-      await clock.sleep(LOOK_EVERY_MS);
+      await clock.sleep(LOOK_EVERY_MS[this.#told ?? 'island'], signal).catch(() => undefined);
     }
   }
 
-  /** @returns whether it stands there */
-  async #tell(): Promise<boolean> {
+  /** What fails is made good at the next look. */
+  async #tell(): Promise<void> {
     const { file, log } = this.#options;
+    if (this.#told === this.#standing) return;
     try {
       await writeFile(`${file}.new`, this.#standing);
       await rename(`${file}.new`, file);
-      return true;
+      this.#told = this.#standing;
     } catch (error) {
       log.error({ err: error }, 'the other processes cannot be told whether this node is an island');
-      return false;
     }
   }
 }

@@ -72,9 +72,13 @@ export const metrics: Metrics = {
     unit: 'operations',
     help: 'of two on each call that goes on, all pairs in rotation',
   },
+  dyingMs: {
+    unit: 'ms',
+    help: 'from the order until the node is known to be silent, which counts as its death',
+  },
   knownAfterMs: {
     unit: 'ms',
-    help: 'from the death until the survivor knows all calls',
+    help: 'from the order until the survivor knows all calls',
   },
 };
 export const trials = { full: 20, quick: 5 };
@@ -173,10 +177,12 @@ class TakeoverBench {
     const queue = await this.#ward.queue('b');
     const all = (await this.#ward.callCount('a')) + (await this.#ward.callCount('b'));
     await this.#ward.forgetHeard();
+    const orderedMs = await this.#ward.nowMs();
     const asked = this.#ward.ask(ASK_FOR_MS, ASK_EVERY_MS, ANSWER_MS_MAX);
     const diedMs = await this.#die(death);
+    add('dyingMs', diedMs - orderedMs);
     await this.#waitUntilKnown(all);
-    add('knownAfterMs', (await this.#ward.nowMs()) - diedMs);
+    add('knownAfterMs', (await this.#ward.nowMs()) - orderedMs);
     await clock.sleep(RING_MS_MAX);
     const rung = await this.#ward.seats();
     await clock.sleep(HEARD_MS);

@@ -445,9 +445,12 @@ spec('calls while something is ill', { deadlineMs: 90_000 }, (it, before) => {
     const isRefused = ({ status }: { status: number }): boolean => status === 503;
     await lab.until(lab.trunk, 'carrier-d', refused, isRefused, 'a caller is sent back');
     const urgent = await call('01065129120');
-    const isTaken = ({ progress }: { progress: string }): boolean => ['ringing', 'up'].includes(progress);
-    await lab.until(lab.trunk, 'carrier-d', urgent, isTaken, 'an emergency is taken');
+    const outside = await lab.until(lab.trunk, 'carrier', undefined, rings, 'the outside line rings', 25_000);
+    await lab.trunk.order({ do: 'answer', call: outside.id });
+    await lab.talk([lab.trunk, 'carrier-d', urgent, CARRIER_HZ], carrier(outside.id));
     await lab.trunk.order({ do: 'hangUp', call: urgent });
+    await lab.plugIn('8003', { server });
+    await lab.phones.order({ do: 'close', agent: '8003' });
   });
 
   it('a node that is drained takes calls when its partner is drained too, or has died', async (t) => {

@@ -25,6 +25,7 @@ export type AlarmCode =
   | 'mediaDown'
   | 'alone'
   | 'island'
+  | 'fenced'
   | 'noQuorum'
   | 'storesAway'
   | 'notReplicated'
@@ -180,7 +181,11 @@ function ofHouse(silent: readonly PictureNode[]): readonly Alarm[] {
   return silent.length === 0 ? [] : [alarm('houseSilent', 'critical', {}, sinceWallMs)];
 }
 
-function ofStanding({ nodeId, islandSinceWallMs }: PictureNode, nowWallMs: number): readonly Alarm[] {
+function ofStanding(
+  { nodeId, islandSinceWallMs, isFenced }: PictureNode,
+  nowWallMs: number,
+): readonly Alarm[] {
+  if (isFenced) return [alarm('fenced', 'critical', { node: nodeId }, islandSinceWallMs)];
   const isIsland = islandSinceWallMs !== null && hasLasted(islandSinceWallMs, nowWallMs, ISLAND_MS_MIN);
   return isIsland ? [alarm('island', 'critical', { node: nodeId }, islandSinceWallMs)] : [];
 }

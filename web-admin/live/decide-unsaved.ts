@@ -2,7 +2,7 @@
 import type { LivePicture } from './picture.js';
 
 export interface Unsaved {
-  /** island: the node that serves has been switched on alone. house, nodes: these do not answer. store: most do, without theirs. */
+  /** island: the node that serves has been switched on alone, or is fenced. house, nodes: these do not answer. store: most do, without theirs. */
   readonly code: 'island' | 'house' | 'nodes' | 'store';
   readonly nodes: readonly string[];
 }
@@ -10,7 +10,7 @@ export interface Unsaved {
 /** @returns undefined: it would be saved */
 export function decideUnsaved({ nodes, alarms, node }: LivePicture): Unsaved | undefined {
   const codes = alarms.map(({ code }) => code);
-  if (alarms.some(({ code, params }) => code === 'island' && params['node'] === node))
+  if (alarms.some(({ code, params }) => ['island', 'fenced'].includes(code) && params['node'] === node))
     return { code: 'island', nodes: [node] };
   if (codes.includes('storesAway')) return { code: 'store', nodes: [] };
   if (!codes.includes('noQuorum')) return undefined;

@@ -110,6 +110,7 @@ function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']):
     aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
     unheldSinceWallMs: status?.copies?.isHeld === false ? status.copies.sinceWallMs : null,
     islandSinceWallMs: fresh?.islandSinceWallMs ?? null,
+    isFenced: fresh?.isFenced ?? false,
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
     isDraining: status?.isDraining ?? false,
     isOverloaded: status?.isOverloaded ?? false,

@@ -63,6 +63,7 @@ const NodeView = Type.Object({
     ),
   ),
   islandSinceWallMs: orNull(wallMs('Since when nobody says that it may do everything; null: it may')),
+  isFenced: truth('The DR site serves the hospital: of carriers it takes emergencies alone.'),
   isDraining: truth('No new calls but emergencies.'),
   clockAheadMs: orNull(
     Type.Number({

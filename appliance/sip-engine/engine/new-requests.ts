@@ -178,7 +178,12 @@ export class NewRequests {
       // Whoever has the address now has the caller, too.
       if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
     });
-    request.deadline = wheel.schedule(settings.fallback.afterMs, onDue);
+    // In two halves: when the whole machine has stood still, the application has the second one to speak in.
+    const halfMs = settings.fallback.afterMs / 2;
+    const onHalf = new Deadline(() => {
+      request.deadline = wheel.schedule(halfMs, onDue);
+    });
+    request.deadline = wheel.schedule(halfMs, onHalf);
   }
 
   offer(request: ServerRequest, wanted: Wanted): void {

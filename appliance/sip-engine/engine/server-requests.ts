@@ -132,7 +132,8 @@ export class ServerRequests {
 
   /** The partner has the address: that applications here say no more of its callers is no fault. */
   leaveWaiting(addressId: string): void {
-    for (const request of this.#table.waitingAt(addressId)) request.deadline?.cancel();
+    for (const request of this.#table.waitingAt(addressId))
+      if (request.silentSinceMs === undefined) request.deadline?.cancel();
   }
 
   /** The partner has the address, and has read what waited here: nobody is told, nothing is sent. */

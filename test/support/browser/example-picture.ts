@@ -35,7 +35,7 @@ function exampleNode(nodeId: string, place: string, serviceAddress: string): Pic
     daemons: ['rqlited', 'redis-partner'].map((name) => ({ name, state: 'up' })),
     ...{ isMediaReachable: true, isEngineReachable: true, calls: 3, opened: 40, backlog: 0, backlogAgeMs: 0 },
     ...{ isStoreReachable: true, isLinked: true, aloneSinceWallMs: null, unheldSinceWallMs: null },
-    ...{ islandSinceWallMs: null, isDraining: false, isOverloaded: false, reconciled: [] },
+    ...{ islandSinceWallMs: null, isFenced: false, isDraining: false, isOverloaded: false, reconciled: [] },
     ...{
       clockAheadMs: 0,
       routingVersion: 1,

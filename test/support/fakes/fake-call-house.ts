@@ -8,6 +8,7 @@ export const quietSignalling: SignallingPort = {
   answerWithOffer: () => Promise.resolve(undefined),
   refuse: () => undefined,
   sendElsewhere: () => undefined,
+  keepServing: () => undefined,
   call: () => undefined,
   end: () => undefined,
   renegotiate: () => Promise.resolve(''),

@@ -31,6 +31,10 @@ export class FakeCallNode {
   readonly said: string[] = [];
   /** Legs that were ended because somebody else has answered. */
   readonly missedNothing: string[] = [];
+  /** Legs that go elsewhere when this process hangs. */
+  readonly promised: string[] = [];
+  /** Legs that had a re-INVITE, in its order. */
+  readonly renegotiated: string[] = [];
   /** Where each leg was called, by its id. */
   readonly addresses = new Map<string, string>();
   /** What subscriptions were told last, by their id. */
@@ -99,6 +103,7 @@ export class FakeCallNode {
       nextCallId: () => `${id}${String((this.#calls += 1))}`,
       credentialsOf: (trunkId) => ({ username: trunkId, password: 'secret' }),
       isIsland: () => Promise.resolve(false),
+      isFenced: () => false,
       onCopies: () => undefined,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
       ...{ rng: seededRng(id), log: openLog({ name: 'test', level: 'silent' }) },
@@ -205,7 +210,10 @@ export class FakeCallNode {
         say('180', legId);
       },
       notify: (subscriptionId, notice) => void this.notices.set(subscriptionId, notice),
-      renegotiate: () => Promise.resolve('answer'),
+      renegotiate: (legId) => {
+        this.renegotiated.push(legId);
+        return Promise.resolve('answer');
+      },
       ask: (legId) => {
         say('UPDATE', legId);
       },
@@ -213,6 +221,7 @@ export class FakeCallNode {
         say('200', legId);
         return Promise.resolve('answer');
       },
+      keepServing: (legId) => void this.promised.push(legId),
       addressOf: () => undefined,
       toldTo: () => undefined,
       forget: () => undefined,

@@ -127,6 +127,7 @@ export class CallProcess {
         isStandby: false,
         credentialsOf: () => undefined,
         isIsland: () => Promise.resolve(false),
+        isFenced: () => false,
         clock,
         rng,
         log,

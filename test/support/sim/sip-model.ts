@@ -386,6 +386,10 @@ export class SignallingModel implements SignallingPort {
   }
 
   /** The relay is always well here. */
+  keepServing(): void {
+    // The model has no fallback.
+  }
+
   sendElsewhere(): void {
     // Nobody has to.
   }

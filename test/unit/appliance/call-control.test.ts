@@ -1138,3 +1138,37 @@ spec('somebody who calls and calls', (it) => {
     for (const from of ['', '01065129000']) await (await openCaller(from)).call(MAIN, 102);
   });
 });
+
+spec('emergencies', (it) => {
+  it('are to go elsewhere should this process hang, as long as there is a partner; ordinary calls never', async () => {
+    const { clock, a } = await openTalk();
+    const urgent = a.calls(OTHER, EMERGENCY);
+    await clock.advance(SOON_MS);
+    a.disconnect();
+    a.calls('13700137000', EMERGENCY);
+    await clock.advance(SOON_MS);
+    assert.equal(a.promised, [`${urgent}-0`]);
+  });
+
+  it('get fresh keys first, and then the oldest calls (rule 17)', async () => {
+    const { clock, a } = await openPair();
+    const sealed: string[] = [];
+    for (const [seat, dialled] of [
+      ['005', MAIN],
+      ['011', MAIN],
+      ['001', EMERGENCY],
+    ] as const) {
+      a.register(`8${seat}`);
+      await logIn(a, `8${seat}`, `1${seat}`);
+      const legId = `${a.calls(`13800138${seat}`, dialled)}-1`;
+      await clock.advance(SOON_MS);
+      a.control.onLeg({ kind: 'answered', legId, sdp: 'm=audio 4000 RTP/SAVP 8' });
+      await clock.advance(SOON_MS);
+      sealed.push(legId);
+    }
+    await a.control.rekey(new Set(a.control.calls.map(({ mediaCallId }) => mediaCallId)));
+    await clock.advance(SOON_MS);
+    const [oldest, younger, urgent] = sealed;
+    assert.equal(a.renegotiated.slice(0, 3), [urgent, oldest, younger]);
+  });
+});

@@ -35,7 +35,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'unsaved.store':
     'Nothing that you change can be saved now: most stores do not answer. Calls, logins, approvals and orders to nodes go on.',
   'unsaved.island':
-    'Nothing that you change can be saved now: node {nodes} was switched on alone, and nobody has said that it may do everything; see Nodes.',
+    'Nothing that you change can be saved now: node {nodes} was switched on alone, or the DR site has taken over; see Nodes.',
   'light.unknown': 'State unknown',
   'light.good': 'All is well',
   'light.emergency': 'Emergency waiting: {count}, for {time}',
@@ -83,7 +83,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'error.STORE_NO_LEADER':
     'Most nodes do not answer, so this cannot be saved now: try again once they do. Watching and approvals work; who has a second factor already can log in.',
   'error.STORE_CLOSED':
-    'This node was switched on alone and saves nothing until the DR site answers or two persons confirm under Nodes.',
+    'This node saves nothing now: it was switched on alone, or the DR site has taken over. See Nodes.',
   'error.STORE_AWAY': 'The store does not answer now; try again in a minute.',
   'error.RPC_UNREACHABLE': 'Call control of the node does not answer; it may be restarting.',
   'error.RPC_UNKNOWN_METHOD':
@@ -223,7 +223,7 @@ export const en: Readonly<Record<TextKey, string>> = {
     'Node {node} has more calls than it can serve already: many who call then would be refused.',
   'loss.partnerDraining': 'Node {node} takes no new calls but emergencies: somebody has ordered it.',
   'loss.partnerIsland':
-    'Node {node} was switched on alone: it would save nothing, and register at no carrier.',
+    'Node {node} was switched on alone, or is fenced: it would save nothing, and register at no carrier.',
   'loss.quorumKept': '{left} of {all} voters would be left: changes can still be saved.',
   'loss.quorumLost': 'Only {left} of {all} voters would be left: nothing could be changed; calls go on.',
   'drain.start': 'Take no new calls',
@@ -253,6 +253,9 @@ export const en: Readonly<Record<TextKey, string>> = {
   'island.title': 'Switched on alone',
   'island.text':
     'Neither its partner nor the DR site says that this node may do everything. Emergencies and calls are taken. Records wait on its disk, settings cannot be saved, and carriers that want a registration bring no calls.',
+  'fenced.title': 'Fenced: the DR site serves the hospital',
+  'fenced.text':
+    'Calls under way go on; emergencies and calls from desk phones are taken. Other callers are refused, so that their carrier tries the DR site. Nothing is saved. Two persons can end this only while the DR site does not answer.',
   'island.ask': 'The DR site does not serve',
   'island.why': 'How do you know?',
   'island.asked': 'Somebody else has to approve it now, under Approvals.',
@@ -316,6 +319,9 @@ export const en: Readonly<Record<TextKey, string>> = {
     'Calls go on. Look at its power and line: until it is back, nobody would stand in for the server room.',
   'alarm.alone': 'Node {node} is alone: if it died now, its calls would be lost',
   'alarm.alone.next': 'Bring its partner back, or mend the network between the two; see Nodes.',
+  'alarm.fenced': 'Node {node} is fenced: the DR site serves the hospital',
+  'alarm.fenced.next':
+    'From outside it takes emergencies only, and it saves nothing. Work in the panel of the DR site.',
   'alarm.island': 'Node {node} was switched on alone: nobody says that it may do everything',
   'alarm.island.next':
     'It takes calls, and saves nothing. Bring the DR site or its line back, or let two persons confirm under Nodes.',

@@ -9,7 +9,13 @@ import { useSite } from '../base/site-context.ts';
 
 const VALID_HOURS = 1;
 
-export function IslandNotice({ node }: { readonly node: string }): ReactNode {
+export function IslandNotice({
+  node,
+  isFenced,
+}: {
+  readonly node: string;
+  readonly isFenced: boolean;
+}): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const { message } = App.useApp();
@@ -36,10 +42,10 @@ export function IslandNotice({ node }: { readonly node: string }): ReactNode {
       <Alert
         showIcon
         type="error"
-        title={t('island.title')}
+        title={t(isFenced ? 'fenced.title' : 'island.title')}
         description={
           <>
-            <p>{t('island.text')}</p>
+            <p>{t(isFenced ? 'fenced.text' : 'island.text')}</p>
             {mayAsk('endIsland', account.roles) ? button : null}
           </>
         }

@@ -235,7 +235,7 @@ function NodeCard({
             : t('node.backlog', { count: node.backlog, age: durationText(node.backlogAgeMs) })}
         </p>
       ) : null}
-      {node.islandSinceWallMs === null ? null : <IslandNotice node={node.nodeId} />}
+      {node.islandSinceWallMs === null ? null : <IslandNotice node={node.nodeId} isFenced={node.isFenced} />}
       <Addresses node={node} picture={picture} />
       {mayOperate && node.state === 'fresh' ? (
         <Space className="node-orders">

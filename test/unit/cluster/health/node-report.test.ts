@@ -40,6 +40,7 @@ spec('node report', (it) => {
     const report = {
       ...{ sentence: 'one', daemons: [up], serviceAddresses: [held], voters: [] },
       islandSinceWallMs: null,
+      isFenced: false,
     };
     await writeNodeReport(path, report);
     await writeNodeReport(path, { ...report, sentence: 'two' });

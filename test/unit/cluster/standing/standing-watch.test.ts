@@ -5,7 +5,7 @@ import { RealClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import type { DrStanding } from '../../../../cluster/standing/decide-standing.js';
 import { answerNodes, askDrSite } from '../../../../cluster/standing/dr-answer.js';
-import { isIsland, StandingWatch } from '../../../../cluster/standing/standing-watch.js';
+import { findStanding, isIsland, StandingWatch } from '../../../../cluster/standing/standing-watch.js';
 import { findFreePort } from '../../../support/free-port.js';
 import { assert, spec, type TestContext } from '../../../support/spec.js';
 import { notYet, waitFor } from '../../../support/wait.js';
@@ -78,9 +78,20 @@ spec('whether a node is an island', (it) => {
     assert.is((await node.start(t)).standing, 'full');
   });
 
-  it('ends when two persons say so', async (t) => {
+  it('stays so for a fenced node through a restart of the process, whatever its partner says', async (t) => {
     const node = await Node.make(t);
     node.drSite = 'serving';
+    const first = await node.start(t);
+    await waitFor('it is fenced', () => findStanding(node.file) === 'fenced');
+    first.stop();
+    node.drSite = undefined;
+    node.isPartnerFull = true;
+    assert.is((await node.start(t)).standing, 'fenced');
+    assert.is(await isIsland(node.file), true);
+  });
+
+  it('ends when two persons say so', async (t) => {
+    const node = await Node.make(t);
     const watch = await node.start(t);
     watch.confirm();
     await node.isFull();

@@ -261,15 +261,16 @@ spec('the picture of the site', (it) => {
     });
     const a = (redis: string, rqlited: string): LivePicture =>
       picture([snapshot('a', { report: daemons(redis, rqlited) }), ...ALL.slice(1)]);
-    const island = (sinceWallMs: number): LivePicture => {
+    const island = (sinceWallMs: number, isFenced = false): LivePicture => {
       const { report } = ALL[0]!;
       const said =
-        report.state === 'fresh' ? { ...report.report, islandSinceWallMs: sinceWallMs } : undefined;
+        report.state === 'fresh' ? { ...report.report, islandSinceWallMs: sinceWallMs, isFenced } : undefined;
       const told = { ...report, report: said } as NodeSnapshot['report'];
       return picture([snapshot('a', { report: told }), ...ALL.slice(1)]);
     };
     assert.equal(codes(island(NOW - 9999)), [], 'the DR site is still starting');
     assert.equal(codes(island(NOW - 10_000)), ['island']);
+    assert.equal(codes(island(NOW, true)), ['fenced']);
     assert.equal(codes(island(NOW + 3_600_000)), ['island'], 'its clock was set back an hour since');
     assert.equal(codes(a('starting', 'up')), ['notReplicated']);
     assert.equal(codes(a('up', 'starting')), [], 'the others have a majority');

@@ -1,0 +1,14 @@
+/** Answers in the place of node d of the box as a DR site that has been promoted. */
+import { RealClock } from '../../../cluster/base/clock.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { answerNodes } from '../../../cluster/standing/dr-answer.js';
+import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../firmware-config/parse-site.js';
+import { getNode } from '../../../firmware-config/site-nodes.js';
+import { makeLiveStatePassword } from '../../../firmware-config/telephony-secrets.js';
+import { parseExampleCalls } from '../example-calls.js';
+
+const site = parseSite(exampleSite());
+const siteKey = makeLiveStatePassword(parseExampleCalls(site).telephony);
+const [clock, log] = [new RealClock(), openLog({ name: 'dr', level: 'warn' })];
+answerNodes({ own: getNode(site, 'd'), port: site.ports.nodeLink, siteKey, clock, log }, () => 'serving');
