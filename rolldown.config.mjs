@@ -32,7 +32,7 @@ const quieten = {
 const shapes = {
   name: 'shapes',
   generateBundle(_options, bundle) {
-    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code);
+    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code, this.parse(chunk.code));
   },
 };
 

@@ -3,20 +3,25 @@
  * and every function that reads it misses its inline caches (docs/adr/0046). A literal that begins with anything else has neither
  * fault.
  */
-import { parseAst } from 'rolldown/parseAst';
-import { Visitor } from 'rolldown/utils';
+
+/** @typedef {{ readonly type?: string, readonly start: number, readonly properties?: readonly SyntaxNode[] }} SyntaxNode */
 
 /**
  * @param {string} code JavaScript
+ * @param {object} tree of it (ESTree), with positions
  * @returns {string} which does the same, line for line: spreading `null` adds nothing (ECMA-262, CopyDataProperties)
  */
-export function shareShapes(code) {
+export function shareShapes(code, tree) {
   const starts = [0];
-  new Visitor({
-    ObjectExpression({ properties: [first, second] }) {
-      if (first?.type === 'SpreadElement' && second !== undefined) starts.push(first.start);
-    },
-  }).visit(parseAst(code));
+  /** @param {unknown} node */
+  const visit = (node) => {
+    if (typeof node !== 'object' || node === null) return;
+    const { type, properties: [first, second] = [] } = /** @type {SyntaxNode} */ (node);
+    if (type === 'ObjectExpression' && first?.type === 'SpreadElement' && second !== undefined)
+      starts.push(first.start);
+    Object.values(node).forEach(visit);
+  };
+  visit(tree);
   starts.sort((one, other) => one - other);
   return starts.map((start, index) => code.slice(start, starts[index + 1])).join('...null, ');
 }

@@ -1,24 +1,27 @@
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
+import { parseAst } from 'rolldown/parseAst';
 import { shareShapes } from '../../../../ops/setup/share-shapes.mjs';
 import { projectRoot } from '../../../support/project-files.js';
 import { assert, spec } from '../../../support/spec.js';
 
+const shared = (code: string): string => shareShapes(code, parseAst(code));
+
 spec('objects that begin with a spread', (it) => {
   it('begin with nothing instead, also within each other and behind Chinese text', () => {
     assert.is(
-      shareShapes('f("胸痛😀", { ...{ ...a, b }, c });'),
+      shared('f("胸痛😀", { ...{ ...a, b }, c });'),
       'f("胸痛😀", { ...null, ...{ ...null, ...a, b }, c });',
     );
   });
 
   it('are all that is changed: no plain copy, list, pattern or text is', () => {
     const code = 'const { a, ...b } = f({ ...c }, { d, ...e }, [...g, h], "{ ...i, j }", {});';
-    assert.is(shareShapes(code), code);
+    assert.is(shared(code), code);
   });
 
   it('have one hidden class afterwards, and the same content', () => {
-    const program = `${shareShapes('const make = (some) => ({ ...some, b: 2 });')}
+    const program = `${shared('const make = (some) => ({ ...some, b: 2 });')}
       const [one, other] = Array.from({ length: 100 }, () => make({ a: 1 })).slice(-2);
       JSON.stringify([%HaveSameMap(one, other), one])`;
     const said = execFileSync(process.execPath, ['--allow-natives-syntax', '--print', program]);
