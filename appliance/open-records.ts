@@ -44,7 +44,7 @@ export interface OpenedRecords {
 const MIGRATION_MS = 5000;
 const QUERY_MS = 3000;
 /** Nobody waits for a record; a request for each call would cost every voter a write to its disk. */
-const GATHER_MS = 1000;
+const GATHER_MS = 500;
 
 /** Waits for the disk of this node, never for a store. */
 export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRecords> {

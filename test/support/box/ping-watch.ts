@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import type { Box } from '../../../ops/lab/box.js';
-import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
+import { asEquipment, diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
 
 export interface PingReport {
   /** Wall clock of each reply, in ms. */
@@ -50,8 +50,10 @@ export class PingWatch {
 
   constructor(box: Box, address: string) {
     const { namespace } = getSpace(box.plan, 'phones');
-    const [program, ...args] = diesWithParent(inNamespace(namespace, ['ping', '-D', '-i', '0.005', address]));
-    this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    const [program, ...args] = diesWithParent(
+      inNamespace(namespace, asEquipment(['ping', '-D', '-i', '0.005', address])),
+    );
+    this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
     this.#ended = once(this.#child, 'close');
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => (this.#text += chunk));
   }
