@@ -94,6 +94,7 @@ interface Arrived {
 const ENGINE_MS_MAX = 3000;
 const AGAIN_MS = 100;
 const PARTNER_SAYS_MS = 1000;
+const SECOND_LOOK_MS = 1000;
 /** It answers in milliseconds. */
 const RELAY_MS_MAX = 300;
 /** For so long engine and call control still have what they have let go, whatever the partner says. */
@@ -351,8 +352,14 @@ export class Takeover {
 
   /** Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. */
   async #rekey(mediaCallIds: ReadonlySet<string>): Promise<void> {
-    const { control, counters } = this.#options;
-    await control.rekey(await counters.findLost(mediaCallIds));
+    const { control, counters, clock } = this.#options;
+    const lost = await counters.findLost(mediaCallIds);
+    await control.rekey(lost);
+    const others = new Set([...mediaCallIds].filter((id) => !lost.has(id)));
+    if (others.size === 0) return;
+    // A stream of which no packet had come yet has looked right. A partner that lives removes what it is compared with.
+    await clock.sleep(SECOND_LOOK_MS);
+    if (!control.partner.isUp) await control.rekey(await counters.findLost(others));
   }
 
   /** In the first generation nobody has had the address before: a site was switched on. */

@@ -46,7 +46,10 @@ class Bench {
   /** Ids of the places in the queue that come with them. */
   places: readonly string[] = [];
   /** Calls that are there when all is done. */
-  readonly calls: { readonly callId: string }[] = [];
+  readonly calls: { readonly callId: string; readonly mediaCallId?: string }[] = [];
+  /** Whether the relay is seen to count the packets of all of them wrongly. */
+  isCountLost = false;
+  readonly rekeyed: string[] = [];
   readonly audit: string[] = [];
   /** Calls that are let go with an address. */
   left: readonly CallState[] = [];
@@ -75,7 +78,7 @@ class Bench {
         this.said.push(`let go ${home}`);
         return this.left;
       },
-      rekey: () => Promise.resolve(),
+      rekey: (ids: ReadonlySet<string>) => Promise.resolve(this.rekeyed.push(...ids)),
       settleSeats: () => undefined,
       partner: this.partner,
       seats: this.seats,
@@ -97,7 +100,7 @@ class Bench {
       journal: { audit: ({ action, subject }) => void this.audit.push(`${action} ${subject}`) },
       signalling: { adoptLegs: () => this.sip.then(() => new Set()) },
       media: { findLost: () => Promise.resolve(), takeOver: () => this.relay },
-      counters: { findLost: () => Promise.resolve(new Set()) },
+      counters: { findLost: (ids) => Promise.resolve(this.isCountLost ? ids : new Set()) },
       onTaken: () => undefined,
       engine: {
         takeOver: (home, generation) => {
@@ -141,6 +144,25 @@ function withSilentRelay(): Bench {
 }
 
 spec('calls that move with their address', (it) => {
+  for (const [isLostAtOnce, isUp, rekeyed, what] of [
+    [true, false, ['m'], 'fresh keys once when their count is lost'],
+    [false, false, ['m'], 'fresh keys when that shows only a moment after a death'],
+    [false, true, [], 'no fresh keys when a partner that lives has removed its records since'],
+  ] as const)
+    it(`get ${what}`, async () => {
+      const bench = withSilentRelay();
+      bench.relay = Promise.resolve();
+      bench.calls.push({ callId: 'b1', mediaCallId: 'm' });
+      bench.isCountLost = isLostAtOnce;
+      await bench.hold('b', 'a', 2);
+      await bench.clock.advance(700);
+      assert.is(bench.rekeyed.length > 0, isLostAtOnce);
+      bench.isCountLost = true;
+      bench.partner.isUp = isUp;
+      await bench.clock.advance(3000);
+      assert.equal(bench.rekeyed, rekeyed);
+    });
+
   it('get the free seats before those who have called since', async () => {
     const bench = new Bench();
     bench.takeover.onHolder({ home: 'b', holder: 'a', generation: 2 });
