@@ -8,7 +8,7 @@ import type { Log } from '../cluster/base/log.js';
 import type { RelayRecords } from '../cluster/live-state/relay-records.js';
 import type { CallState } from './call/call-types.js';
 import type { MediaPort } from './call/media-port.js';
-import { goesOnCounting, missingCounters } from './media/srtp-counters.js';
+import { judgeCounting, missingCounters } from './media/srtp-counters.js';
 import { isSrtp } from './running-call.js';
 
 export interface CopiedCountersOptions {
@@ -17,7 +17,7 @@ export interface CopiedCountersOptions {
   /** What the partner's has, in the local replica; undefined: there is none. */
   readonly partner: Pick<RelayRecords, 'read' | 'close'> | undefined;
   readonly media: Pick<MediaPort, 'writeDown'>;
-  /** Without it nobody reads what is written. */
+  /** Without it there is no hurry. */
   readonly isPartnerThere: () => boolean;
   readonly calls: () => readonly CallState[];
   readonly clock: Clock;
@@ -30,13 +30,15 @@ const LOOK_EVERY_MS = 10_000;
  * where the parties send from, so there are few.
  */
 const OLD_AFTER_MS = 300_000;
-/** With the next packet. */
-const WRITTEN_MS = 100;
+/** The relay writes a call with the packet that follows the order. Who has sent none is waited for longer each time. */
+const WRITTEN_MS = [100, 300, 1000];
 /**
  * The relay writes each call several times while it is worked on, and each look goes through all calls. Who has not talked for
  * minutes misses nothing.
  */
 const GATHER_MS = 100;
+/** Right after a death all are written, and there is more to do. The partner needs longer to come back. */
+const GATHER_ALONE_MS = 2000;
 
 export class CopiedCounters {
   readonly #options: CopiedCountersOptions;
@@ -64,30 +66,45 @@ export class CopiedCounters {
   /** The relay has written the call anew. */
   onWritten(mediaCallId: string): void {
     this.#toldMs.delete(mediaCallId);
-    // Right after a death all are, and there is more to do.
-    if (!this.#options.isPartnerThere()) return;
     this.#written.add(mediaCallId);
-    if (this.#written.size === 1) this.#options.clock.schedule(GATHER_MS, () => void this.#complete());
+    if (this.#written.size > 1) return;
+    const { clock, isPartnerThere } = this.#options;
+    clock.schedule(isPartnerThere() ? GATHER_MS : GATHER_ALONE_MS, () => void this.#complete());
   }
 
   /**
-   * After a takeover.
-   * @returns of these calls those that are encrypted, and that our relay does not count as the partner's did. Never rejects.
+   * After a takeover, when our relay has written down all calls: compares how it counts with how the partner's did. Never rejects.
+   * @param calls as the partner had them; they need not go on here yet
+   * @param onLost told of encrypted calls in which somebody may hear nothing, each once, by their names at the relay
    */
-  async findLost(mediaCallIds: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+  async compare(
+    calls: readonly CallState[],
+    onLost: (mediaCallIds: ReadonlySet<string>) => void,
+  ): Promise<void> {
     const { own, partner, clock, log } = this.#options;
-    const calls = this.#encrypted().filter(({ mediaCallId }) => mediaCallIds.has(mediaCallId));
-    const ids = calls.map(({ mediaCallId }) => mediaCallId);
+    let unheard = calls.filter(isEncrypted);
+    // They were written before anybody here knew of them.
+    for (const mediaCallId of idsOf(unheard)) this.onWritten(mediaCallId);
     try {
-      const before = await partner?.read(ids);
-      // What came here is written down for the first time; all at once, since somebody may hear nothing meanwhile.
-      await Promise.all(calls.map((call) => this.#writeDown(call)));
-      if (ids.length > 0) await clock.sleep(WRITTEN_MS);
-      const now = await own.read(ids);
-      return new Set(ids.filter((id) => !goesOnCounting(before?.get(id) ?? '', now.get(id) ?? '')));
+      // Once: a partner that lives removes it in a moment.
+      const before = await partner?.read(idsOf(unheard));
+      for (const writtenMs of [...WRITTEN_MS, undefined]) {
+        const now = await own.read(idsOf(unheard));
+        const judged = unheard.map((call) => {
+          const { mediaCallId: id } = call;
+          return { call, is: judgeCounting(before?.get(id) ?? '', now.get(id) ?? '', encryptingIn(call)) };
+        });
+        const lost = judged.flatMap(({ call, is }) => (is === 'lost' ? call.mediaCallId : []));
+        unheard = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
+        if (lost.length > 0) onLost(new Set(lost));
+        if (unheard.length === 0 || writtenMs === undefined) return;
+        // All at once, since somebody may hear nothing meanwhile.
+        await Promise.all(unheard.map((call) => this.#writeDown(call)));
+        await clock.sleep(writtenMs);
+      }
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
-      return new Set(ids);
+      onLost(new Set(idsOf(unheard)));
     }
   }
 
@@ -96,16 +113,17 @@ export class CopiedCounters {
   }
 
   async #complete(): Promise<void> {
-    const { own, calls, clock, log } = this.#options;
-    for (const call of calls())
-      if (this.#written.has(call.mediaCallId) && !isEncrypted(call)) this.#written.delete(call.mediaCallId);
-    const due = [...this.#written];
+    const { own, clock, log } = this.#options;
+    const due = this.#encrypted().filter(({ mediaCallId }) => this.#written.has(mediaCallId));
     this.#written.clear();
     try {
-      for (const [mediaCallId, record] of await own.read(due)) {
-        const missing = missingCounters(record);
-        if (missing !== undefined) await own.complete(mediaCallId, record, missing);
-        this.#toldMs.set(mediaCallId, clock.monotonicMs());
+      const records = await own.read(idsOf(due));
+      for (const call of due) {
+        const record = records.get(call.mediaCallId);
+        if (record === undefined) continue;
+        const missing = missingCounters(record, encryptingIn(call));
+        if (missing !== undefined) await own.complete(call.mediaCallId, record, missing);
+        this.#toldMs.set(call.mediaCallId, clock.monotonicMs());
       }
     } catch (error) {
       log.debug({ err: error }, 'the partner does not know how far encrypted calls are');
@@ -113,16 +131,14 @@ export class CopiedCounters {
   }
 
   async #look(): Promise<void> {
-    const { isPartnerThere, clock } = this.#options;
-    const isOpen = new Set(this.#encrypted().map(({ mediaCallId }) => mediaCallId));
+    const { clock } = this.#options;
+    const isOpen = new Set(idsOf(this.#encrypted()));
     for (const id of this.#toldMs.keys()) if (!isOpen.has(id)) this.#toldMs.delete(id);
-    // A partner that was away has lost its copies.
-    if (!isPartnerThere()) this.#toldMs.clear();
     const isOld = (id: string): boolean =>
       clock.monotonicMs() - (this.#toldMs.get(id) ?? -Infinity) >= OLD_AFTER_MS;
     // One after the other: others have orders for the relay.
     for (const call of this.#encrypted())
-      if (!this.#isStopped && isPartnerThere() && isOld(call.mediaCallId)) await this.#writeDown(call);
+      if (!this.#isStopped && isOld(call.mediaCallId)) await this.#writeDown(call);
     if (!this.#isStopped) this.start();
   }
 
@@ -137,7 +153,15 @@ export class CopiedCounters {
   }
 }
 
-/** By one party at least: where both are, the relay may still have a key of its own with each. */
-function isEncrypted({ caller, other }: CallState): boolean {
-  return isSrtp(caller) || (other !== undefined && isSrtp(other));
+/** @returns their tags at the relay. Where both do, it may still have a key of its own with each. */
+function encryptingIn({ caller, other }: CallState): readonly string[] {
+  return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
+}
+
+function isEncrypted(call: CallState): boolean {
+  return encryptingIn(call).length > 0;
+}
+
+function idsOf(calls: readonly CallState[]): readonly string[] {
+  return calls.map(({ mediaCallId }) => mediaCallId);
 }

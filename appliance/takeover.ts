@@ -61,7 +61,7 @@ export interface TakeoverOptions {
   readonly signalling: Pick<SignallingPort, 'adoptLegs'>;
   readonly media: Pick<MediaPort, 'findLost' | 'takeOver'>;
   /** Of encrypted calls: whether they can go on as they are. */
-  readonly counters: Pick<CopiedCounters, 'findLost'>;
+  readonly counters: Pick<CopiedCounters, 'compare'>;
   /** Of this node. */
   readonly facts: Pick<LiveFactsPort, 'put' | 'all'>;
   /** The local replica of the partner's; undefined: there is none. */
@@ -94,7 +94,6 @@ interface Arrived {
 const ENGINE_MS_MAX = 3000;
 const AGAIN_MS = 100;
 const PARTNER_SAYS_MS = 1000;
-const SECOND_LOOK_MS = 1000;
 /** It answers in milliseconds. */
 const RELAY_MS_MAX = 300;
 /** For so long engine and call control still have what they have let go, whatever the partner says. */
@@ -311,6 +310,7 @@ export class Takeover {
       this.#readPast(home, generation),
     );
     if (past === undefined || !this.#isStill(home, generation)) return false;
+    void relay.then(() => this.#rekeyLost(past.calls));
     // Whoever waits has his clock back before a relay that hangs has been given up.
     await Promise.race([relay, clock.sleep(RELAY_MS_MAX)]);
     // Nobody would let them go any more.
@@ -343,23 +343,23 @@ export class Takeover {
     if (calls === undefined) return;
     const here = calls.filter(({ home }) => this.#isHere.get(home) === true);
     for (const call of here) if (isLost(call, alive)) control.callbacks.keepLost(call);
-    const callIds = new Set(here.map(({ callId }) => callId));
-    const kept = control.calls.filter(({ callId }) => callIds.has(callId));
-    void this.#rekey(new Set(kept.map(({ mediaCallId }) => mediaCallId)));
     // Before that, seats in calls that were still to come would be free.
     void this.#settle();
   }
 
-  /** Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. */
-  async #rekey(mediaCallIds: ReadonlySet<string>): Promise<void> {
-    const { control, counters, clock } = this.#options;
-    const lost = await counters.findLost(mediaCallIds);
-    await control.rekey(lost);
-    const others = new Set([...mediaCallIds].filter((id) => !lost.has(id)));
-    if (others.size === 0) return;
-    // A stream of which no packet had come yet has looked right. A partner that lives removes what it is compared with.
-    await clock.sleep(SECOND_LOOK_MS);
-    if (!control.partner.isUp) await control.rekey(await counters.findLost(others));
+  /**
+   * Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. That is found
+   * out while the dialogs are still being taken over, before music and ringing keep the relay busy.
+   */
+  #rekeyLost(calls: readonly CallState[]): Promise<void> {
+    const { control, counters, log } = this.#options;
+    return counters.compare(calls, (mediaCallIds) => {
+      log.info(
+        { calls: mediaCallIds.size },
+        'the relay has lost count of encrypted calls, they get fresh keys',
+      );
+      void this.#running.then(() => control.rekey(mediaCallIds));
+    });
   }
 
   /** In the first generation nobody has had the address before: a site was switched on. */

@@ -15,15 +15,20 @@ import {
   SERVICE_ADDRESSES,
   type SiteNodeId,
 } from '../support/box/test-box.js';
+import { parseExampleCalls } from '../support/example-calls.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';
 /** 136 packets before the numbers begin anew. */
 const FIRST_SEQUENCE = 65_400;
 const PACKETS_MIN = 300;
 const SITE = parseSite(exampleSite());
+const { telephony, routing } = parseExampleCalls(SITE, true);
+const seats = telephony.seats.map((one) =>
+  one.extension === '8006' ? { ...one, media: 'srtp' as const } : one,
+);
+const { box } = makeTestBox({ calls: { routing, telephony: { ...telephony, seats } } });
 /** How many calls the relay of the partner would go on counting rightly. */
 const COUNT_COPIED = `
 local copied = 0
@@ -36,6 +41,7 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
   let lab: CallLab;
   let phone: Phone;
   let tcp: Phone;
+  let sealed: Phone;
   const ids = { patient: '', seat: '' };
 
   before({ deadlineMs: 60_000 }, async (t) => {
@@ -49,6 +55,7 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
     });
     await lab.logIn(phone, '1012');
     tcp = await lab.plugIn('8005', { protocol: 'tcp' });
+    sealed = await lab.plugIn('8006', { isSecure: true, firstSequence: FIRST_SEQUENCE, codecs: ['PCMA'] });
   });
 
   const patient = (): Party => [lab.trunk, 'carrier', ids.patient, CARRIER_HZ];
@@ -139,9 +146,7 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
   });
 
   it('that both encrypt, and the relay with a key of its own for who was greeted, outlives the relay', async () => {
-    const { extension, hz } = await lab.plugIn('8006', {
-      ...{ isSecure: true, firstSequence: FIRST_SEQUENCE, codecs: ['PCMA'] },
-    });
+    const { extension, hz } = sealed;
     assert.is(await lab.dialCode(phone, '*13'), 200);
     const id = await lab.phones.call(extension, COMPLAINTS);
     const there = await lab.until(lab.phones, phone.extension, undefined, rings, 'the seat rings');
@@ -171,5 +176,23 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
       ['13800137301', 'completed'],
       ['seat-8006', 'completed'],
     ]);
+  });
+
+  it('that was handed on after its numbers had begun anew is heard by the colleague at the other node', async () => {
+    assert.is(await lab.dialCode(phone, '*13'), 200);
+    ids.patient = await lab.trunk.call('carrier', COMPLAINTS, '13800137302');
+    ids.seat = (await lab.until(lab.phones, phone.extension, undefined, rings, 'the seat rings')).id;
+    await lab.phones.order({ do: 'answer', call: ids.seat });
+    await look();
+    // The relay has counted one turn for her, and begins with none for the colleague.
+    assert.is(await lab.phones.order({ do: 'refer', call: ids.seat, to: sealed.extension }), 202);
+    const { id } = await lab.until(lab.phones, sealed.extension, undefined, rings, 'the colleague rings');
+    await lab.phones.order({ do: 'answer', call: id });
+    const hasTalked = ({ audio }: CallReport): boolean => audio.received > PACKETS_MIN;
+    await lab.until(lab.phones, sealed.extension, id, hasTalked, 'the colleague has heard enough');
+    await isCopied('a', 'b');
+    await box.move('a', 'a');
+    await lab.talk(patient(), [lab.phones, sealed.extension, id, sealed.hz]);
+    assert.is((await lab.phones.report(id)).audio.refused, 0, 'nothing came that could not be decrypted');
   });
 });

@@ -160,7 +160,12 @@ export class CallProcess {
       ...{ node, control: disguise?.(control) ?? control, signalling, engine, facts, partnerFacts },
       ...{
         media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
-        counters: { findLost: (mediaCallIds) => Promise.resolve(mediaCallIds) },
+        counters: {
+          compare: (calls, onLost) => {
+            onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
+            return Promise.resolve();
+          },
+        },
         before: adopted,
         partner: undefined,
         onTaken: () => undefined,

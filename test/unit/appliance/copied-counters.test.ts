@@ -6,9 +6,21 @@ import { assert, spec } from '../../support/spec.js';
 
 const ROUND_MS = 10_000;
 
-function record(sent: number): string {
-  return `{"ssrc_table-0":[{"ssrc":"1","in_srtp_index":"${String(sent)}"}]}`;
+/** Of the party that encrypts. */
+function record(sent: number, heard = sent): string {
+  const streams = [
+    { ssrc: '1', in_srtp_index: String(sent) },
+    { ssrc: '2', out_srtp_index: String(heard) },
+  ];
+  return JSON.stringify({ 'tag-0': { tag: 'RTP/SAVP' }, 'ssrc_table-0': streams });
 }
+
+const leg = (protocol: string) => ({ legId: protocol, sdp: `m=audio 4000 ${protocol} 8` });
+const CALLS = [
+  { mediaCallId: 'sealed', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
+  { mediaCallId: 'waits', caller: leg('RTP/SAVP') },
+  { mediaCallId: 'plain', caller: leg('RTP/AVP'), other: leg('RTP/AVP') },
+] as unknown as readonly CallState[];
 
 /** What a relay writes down, and who may read it. */
 class Records extends Map<string, string> {
@@ -38,15 +50,9 @@ class Bench {
   readonly counters: CopiedCounters;
 
   constructor() {
-    const leg = (protocol: string) => ({ legId: 'caller', sdp: `m=audio 4000 ${protocol} 8` });
-    const calls = [
-      { mediaCallId: 'sealed', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
-      { mediaCallId: 'waits', caller: leg('RTP/SAVP') },
-      { mediaCallId: 'plain', caller: leg('RTP/AVP'), other: leg('RTP/AVP') },
-    ];
     this.counters = new CopiedCounters({
       ...{ own: this.own, partner: this.partner, clock: this.clock },
-      calls: () => calls as unknown as readonly CallState[],
+      calls: () => CALLS,
       isPartnerThere: () => this.isPartnerThere,
       media: {
         writeDown: ({ mediaCallId }) => {
@@ -64,24 +70,27 @@ class Bench {
     });
   }
 
+  /** @returns those that are found by the first look; later ones are added */
   async lost(...ids: readonly string[]): Promise<readonly string[]> {
-    const lost = this.counters.findLost(new Set(ids));
-    await this.clock.advance(200);
-    return [...(await lost)];
+    const lost: string[] = [];
+    const calls = CALLS.filter(({ mediaCallId }) => ids.includes(mediaCallId));
+    void this.counters.compare(calls, (some) => lost.push(...some));
+    await this.clock.advance(150);
+    return lost;
   }
 }
 
 spec('the copies of encrypted calls', (it) => {
   it('learn how far these are whenever the relay has written one, and nothing is read of others', async () => {
     const bench = new Bench();
-    for (const id of ['sealed', 'plain', 'just come here']) {
+    for (const id of ['sealed', 'plain', 'over']) {
       bench.own.set(id, record(70_000));
       bench.counters.onWritten(id);
     }
     await bench.clock.advance(50);
     bench.counters.onWritten('sealed');
     await bench.clock.advance(100);
-    assert.equal(bench.own.asked, ['sealed', 'just come here']);
+    assert.equal(bench.own.asked, ['sealed']);
     assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":\[\{"ssrc":"1","in_srtp_index":"70000"/);
     assert.is(bench.own.get('plain'), record(70_000));
     bench.own.isAway = true;
@@ -109,18 +118,29 @@ spec('the copies of encrypted calls', (it) => {
     assert.is(bench.writtenDown.length, length);
   });
 
-  it('are made while there is somebody who reads them, and at once when he is back', async () => {
+  it('are made a little later while the partner is away: it reads them as soon as it is back', async () => {
     const bench = new Bench();
-    bench.counters.start();
     bench.isPartnerThere = false;
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
-    await bench.clock.advance(1.5 * ROUND_MS);
-    assert.equal([bench.own.asked, bench.writtenDown], [[], []]);
-    bench.isPartnerThere = true;
+    await bench.clock.advance(1000);
+    assert.equal(bench.own.asked, []);
+    await bench.clock.advance(1000);
+    assert.match(bench.own.get('waits') ?? '', /"ssrc_table":.*70000/);
+  });
+
+  it('are looked at again where no packet has come yet, also when a partner that lives has removed its records', async () => {
+    const bench = new Bench();
+    for (const id of ['sealed', 'waits']) bench.partner.set(id, record(70_000));
+    bench.own.set('sealed', record(70_010, 70_000)).set('waits', record(70_010));
+    const lost = await bench.lost('sealed', 'waits');
+    bench.partner.clear();
+    await bench.clock.advance(500);
+    assert.equal(lost, []);
+    bench.own.set('sealed', record(70_030, 4474));
     await bench.clock.advance(ROUND_MS);
-    assert.equal(bench.writtenDown, ['sealed', 'waits']);
-    bench.counters.stop();
+    assert.equal(lost, ['sealed']);
+    assert.equal(bench.writtenDown, ['sealed', 'sealed', 'sealed'], 'no order for a call that is heard');
   });
 
   it('are lost, so that phones need fresh keys, where our relay counts otherwise or nobody knows', async () => {
@@ -129,7 +149,7 @@ spec('the copies of encrypted calls', (it) => {
       bench.partner.set(id, record(70_000));
       bench.own.set(id, record(id === 'waits' ? 70_010 : 4474));
     }
-    assert.equal(await bench.lost('sealed', 'waits', 'plain', 'over'), ['sealed']);
+    assert.equal(await bench.lost('sealed', 'waits', 'plain'), ['sealed']);
     bench.partner.delete('waits');
     assert.equal(await bench.lost('waits'), ['waits']);
     bench.own.isAway = true;

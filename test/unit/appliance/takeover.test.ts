@@ -47,8 +47,8 @@ class Bench {
   places: readonly string[] = [];
   /** Calls that are there when all is done. */
   readonly calls: { readonly callId: string; readonly mediaCallId?: string }[] = [];
-  /** Whether the relay is seen to count the packets of all of them wrongly. */
-  isCountLost = false;
+  /** By their names at the relay, which is seen to count the packets of all of them wrongly. */
+  readonly compared: string[] = [];
   readonly rekeyed: string[] = [];
   readonly audit: string[] = [];
   /** Calls that are let go with an address. */
@@ -100,7 +100,13 @@ class Bench {
       journal: { audit: ({ action, subject }) => void this.audit.push(`${action} ${subject}`) },
       signalling: { adoptLegs: () => this.sip.then(() => new Set()) },
       media: { findLost: () => Promise.resolve(), takeOver: () => this.relay },
-      counters: { findLost: (ids) => Promise.resolve(this.isCountLost ? ids : new Set()) },
+      counters: {
+        compare: (calls, onLost) => {
+          this.compared.push(...calls.map(({ mediaCallId }) => mediaCallId));
+          onLost(new Set(this.compared));
+          return Promise.resolve();
+        },
+      },
       onTaken: () => undefined,
       engine: {
         takeOver: (home, generation) => {
@@ -144,24 +150,15 @@ function withSilentRelay(): Bench {
 }
 
 spec('calls that move with their address', (it) => {
-  for (const [isLostAtOnce, isUp, rekeyed, what] of [
-    [true, false, ['m'], 'fresh keys once when their count is lost'],
-    [false, false, ['m'], 'fresh keys when that shows only a moment after a death'],
-    [false, true, [], 'no fresh keys when a partner that lives has removed its records since'],
-  ] as const)
-    it(`get ${what}`, async () => {
-      const bench = withSilentRelay();
-      bench.relay = Promise.resolve();
-      bench.calls.push({ callId: 'b1', mediaCallId: 'm' });
-      bench.isCountLost = isLostAtOnce;
-      await bench.hold('b', 'a', 2);
-      await bench.clock.advance(700);
-      assert.is(bench.rekeyed.length > 0, isLostAtOnce);
-      bench.isCountLost = true;
-      bench.partner.isUp = isUp;
-      await bench.clock.advance(3000);
-      assert.equal(bench.rekeyed, rekeyed);
-    });
+  it('are looked at for lost counts before their dialogs are here, and get fresh keys as soon as they are', async () => {
+    const bench = withSilentRelay();
+    bench.relay = Promise.resolve();
+    bench.sip = bench.clock.sleep(500);
+    await bench.hold('b', 'a', 2);
+    assert.equal([bench.compared, bench.rekeyed], [[CALL.mediaCallId], []]);
+    await bench.clock.advance(400);
+    assert.equal(bench.rekeyed, [CALL.mediaCallId]);
+  });
 
   it('get the free seats before those who have called since', async () => {
     const bench = new Bench();
@@ -389,7 +386,7 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
     ...{ node: 'a', partner: 'b', control: node.control, facts: node.facts, partnerFacts: dead.facts, clock },
     ...{ before: done(), journal: { audit: () => undefined }, onTaken: () => undefined },
     media: { findLost: done, takeOver: done },
-    counters: { findLost: () => Promise.resolve(new Set()) },
+    counters: { compare: done },
     signalling: {
       adoptLegs: () => {
         const legs = new Set(orphans);
