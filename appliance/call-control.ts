@@ -145,7 +145,6 @@ const REKEYED_AT_ONCE = 10;
 const REKEY_EVERY_MS = 10;
 /** In which this node has taken over what comes here. */
 const TAKING_MS = 1500;
-const FORGOTTEN_AT_ONCE = 20;
 
 /** The link to the partner is cut, or the calls of an address are on their way here. */
 type SeatsHeldFor = 'link' | `address ${string}`;
@@ -757,14 +756,14 @@ export class CallControl implements SignallingListener, CallHouse {
     this.#settleLeft();
   }
 
-  /** A few at a time: until the partner has told of them again, they have no copy here. */
+  /** One after the other: for a moment each has no copy here, and their address may be on its way back. */
   async #forgetAll(going: readonly CallState[]): Promise<void> {
-    for (let at = 0; at < going.length; at += FORGOTTEN_AT_ONCE) {
-      const some = going.slice(at, at + FORGOTTEN_AT_ONCE);
-      const mediaCallIds = (await Promise.all(some.map((left) => this.#forgetLeft(left)))).flat();
-      // It has told of them while this relay still believed that they were its own, and listened to nobody.
-      this.partner.tell({ kind: 'copiesWanted', mediaCallIds });
+    const mediaCallIds: string[] = [];
+    for (const left of going) {
+      while (this.#seatsHeld.has(`address ${left.home}`)) await this.#options.clock.sleep(TAKING_MS);
+      mediaCallIds.push(...(await this.#forgetLeft(left)));
     }
+    if (going.length > 0) this.partner.tell({ kind: 'copiesWanted', mediaCallIds });
   }
 
   /** The other way round: which seats are in the calls that went there the partner tells, at the latest when the link is back. */
@@ -786,7 +785,7 @@ export class CallControl implements SignallingListener, CallHouse {
     return [...serviceAddresses].some(([other, one]) => one === address && other !== home);
   }
 
-  /** @returns what the relay had of it */
+  /** @returns its name at the relay, when the partner has to tell of it */
   async #forgetLeft(left: CallState): Promise<readonly string[]> {
     const { facts, media, log } = this.#options;
     const { callId, mediaCallId } = left;
@@ -795,7 +794,8 @@ export class CallControl implements SignallingListener, CallHouse {
     this.#leaving.delete(callId);
     for (const kind of ['call', 'queueEntry'] as const) facts.remove(kind, callId);
     try {
-      await media.close(mediaCallId);
+      // The partner has told of it while this relay still believed that it was its own, and listened to nobody.
+      if (await media.giveBack(mediaCallId)) return [];
     } catch (error) {
       log.debug({ err: error, call: callId }, 'the relay has no copy of the call');
     }

@@ -17,6 +17,7 @@ import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
 import { RedisLiveFacts } from '../cluster/live-state/redis-live-facts.js';
+import type { RelayRecords } from '../cluster/live-state/relay-records.js';
 import { findStanding, isIsland } from '../cluster/standing/standing-watch.js';
 import { dispatchSettingsOf } from '../firmware-config/dispatch-settings.js';
 import { panelFiles } from '../firmware-config/panel-files.js';
@@ -36,7 +37,7 @@ import { CallRecords } from './call-records.js';
 import { EngineWatch } from './engine-watch.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './open-records.js';
 import { openPartner } from './open-partner.js';
-import { openCounters } from './open-counters.js';
+import { openCounters, openPartnerRecords } from './open-counters.js';
 import { openReconciler } from './open-reconciler.js';
 import type { Reconciler } from './reconciler.js';
 import { OwnGeneration, type Holding, type OwnGenerationOptions } from './own-generation.js';
@@ -81,6 +82,7 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
 function mediaOf(
   { site: { ports }, own }: ApplianceDocuments,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
+  copies: RelayRecords | undefined,
   control: () => CallControl,
 ): RtpengineMedia {
   return new RtpengineMedia({
@@ -88,6 +90,7 @@ function mediaOf(
     dtmfPort: ports.dtmfLog,
     loopback: relayLoopbackOf(own.id),
     interfaceOf: relayInterfaceOf,
+    readCopy: async (mediaCallId) => (await copies?.tellHere(mediaCallId)) === true,
     ...{ clock, log },
     onEvent: (event) => {
       control().onMedia(event);
@@ -266,7 +269,8 @@ async function main(): Promise<void> {
     callTakerOf: (seatId) => control.seats.callTakerOf(seatId),
   });
   const facts = new RedisLiveFacts({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
-  const media = mediaOf(documents, { clock, log }, () => control);
+  const copies = openPartnerRecords(site, own.id, { access, clock, log });
+  const media = mediaOf(documents, { clock, log }, copies, () => control);
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await RecordedPrompts.start({ files: panelFiles(node), clock, log });
@@ -277,7 +281,7 @@ async function main(): Promise<void> {
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...documents, telephony }, recordings),
-    ...{ credentialsOf: (id) => secrets.get(id), onCopies: (copies) => void reconciler.onPartner(copies) },
+    ...{ credentialsOf: (id) => secrets.get(id), onCopies: (told) => void reconciler.onPartner(told) },
     ...standingOf(standingFile(node)),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
@@ -288,7 +292,7 @@ async function main(): Promise<void> {
     ...{ node: own.id, facts, control, signalling, partner, clock, log },
     holdings: () => generation.read(),
   });
-  const counters = openCounters({ site, node: own.id, access, control, media, clock, log });
+  const counters = openCounters({ site, node: own.id, access, control, media, partner: copies, clock, log });
   const takeover = new Takeover({
     ...{ node: own.id, control, signalling, media, facts, partnerFacts: partner?.facts, before: adopted },
     ...{ engine: openEnginePort(sipEngineFiles(node).adminSocket, clock), clock, journal: store.records },

@@ -4,29 +4,45 @@ import { findPartner, relayDatabaseOf, type Site } from '../firmware-config/site
 import type { CallControl } from './call-control.js';
 import { CopiedCounters, type CopiedCountersOptions } from './copied-counters.js';
 
+const LOOPBACK = '127.0.0.1';
+
 interface Surroundings
   extends Pick<CopiedCountersOptions, 'media' | 'clock' | 'log'>, Pick<RelayRecordsOptions, 'access'> {
   readonly site: Site;
   readonly node: string;
   readonly control: Pick<CallControl, 'calls' | 'partner'>;
+  readonly partner: RelayRecords | undefined;
+}
+
+/** @returns what the partner's relay has written down, in the local replica; undefined: there is no partner */
+export function openPartnerRecords(
+  site: Site,
+  node: string,
+  parts: Pick<RelayRecordsOptions, 'access' | 'clock' | 'log'>,
+): RelayRecords | undefined {
+  const partner = findPartner(site, node);
+  if (partner === undefined) return undefined;
+  const database = relayDatabaseOf(site, partner.id);
+  const records = new RelayRecords({ ...parts, host: LOOPBACK, port: site.ports.redisPartner, database });
+  void records.open();
+  return records;
 }
 
 /** @returns it has to be started */
-export function openCounters({ site, node, control, media, ...parts }: Surroundings): CopiedCounters {
-  const place = { ...parts, host: '127.0.0.1' };
-  const partnerId = findPartner(site, node)?.id;
+export function openCounters({
+  site,
+  node,
+  control,
+  media,
+  partner,
+  ...parts
+}: Surroundings): CopiedCounters {
   const own = new RelayRecords({
-    ...{ ...place, port: site.ports.redisOwn, database: relayDatabaseOf(site, node) },
+    ...{ ...parts, host: LOOPBACK, port: site.ports.redisOwn, database: relayDatabaseOf(site, node) },
     onWritten: (mediaCallId) => {
       counters.onWritten(mediaCallId);
     },
   });
-  const partner =
-    partnerId === undefined
-      ? undefined
-      : new RelayRecords({
-          ...{ ...place, port: site.ports.redisPartner, database: relayDatabaseOf(site, partnerId) },
-        });
   const counters = new CopiedCounters({
     ...parts,
     own,
@@ -35,6 +51,6 @@ export function openCounters({ site, node, control, media, ...parts }: Surroundi
     calls: () => control.calls,
     isPartnerThere: () => control.partner.isUp,
   });
-  for (const records of [own, partner]) void records?.open();
+  void own.open();
   return counters;
 }

@@ -86,7 +86,7 @@ export type PartnerMessage =
   | { readonly kind: 'copies'; readonly mediaCallIds: readonly string[] }
   /** Of such copies those that are of no call any more. */
   | { readonly kind: 'copiesOver'; readonly mediaCallIds: readonly string[] }
-  /** Calls that have gone to the receiver, and that the sender's relay has forgotten since: it has no copy of them. */
+  /** The sender's relay has forgotten calls that are at the receiver. Of these among them it has no copy. */
   | { readonly kind: 'copiesWanted'; readonly mediaCallIds: readonly string[] }
   /** Calls of the sender's at each trunk. */
   | { readonly kind: 'lines'; readonly lines: LinesInUse }

@@ -37,7 +37,7 @@ export interface Finding {
 
 export interface ReconcilerOptions {
   readonly control: Pick<CallControl, 'calls' | 'partner' | 'seats'>;
-  readonly media: Pick<MediaPort, 'close' | 'findLost' | 'writeDown'> & {
+  readonly media: Pick<MediaPort, 'close' | 'findLost' | 'giveBack' | 'writeDown'> & {
     readonly openCalls: ReadonlySet<string>;
     sessions(): Promise<RelaySessions>;
   };
@@ -54,8 +54,6 @@ export interface ReconcilerOptions {
 const LOOK_EVERY_MS = 10_000;
 /** The partner may need a node that has just come back before its first look. */
 const SOON_MS = 1000;
-/** Until the partner has told of them again, they have no copy. */
-const SHED_AT_ONCE = 20;
 const LINK_MS_MAX = 3000;
 const LINK_LOOK_MS = 100;
 /** The link drops a partner that has died at the fourth beat in which nothing was heard (node-link.ts). */
@@ -128,7 +126,7 @@ export class Reconciler {
 
   /**
    * A takeover has made every copy that the relay had a call of its own (ADR 42). Those of calls that are still at a partner that
-   * lives would hear of nothing any more, such as who has joined them: they are let go, and the partner tells of them anew.
+   * lives would hear of nothing any more, such as who has joined them: they become copies again, one after the other.
    * Those of one that has died are about to come here with its other address. Never rejects.
    */
   async shed(): Promise<void> {
@@ -140,14 +138,15 @@ export class Reconciler {
       await clock.sleep(LINK_LOOK_MS);
     await this.#try('relay', async () => {
       const { own } = await media.sessions();
-      for (let at = 0; at < own.length; at += SHED_AT_ONCE) {
+      const wanted: string[] = [];
+      for (const mediaCallId of own) {
         await settled();
         // Then they are about to come here.
         if (!control.partner.isUp) break;
-        const some = own.slice(at, at + SHED_AT_ONCE).filter((id) => !media.openCalls.has(id));
-        await Promise.all(some.map((id) => media.close(id)));
-        if (some.length > 0) control.partner.tell({ kind: 'copiesWanted', mediaCallIds: some });
+        if (!media.openCalls.has(mediaCallId) && !(await media.giveBack(mediaCallId)))
+          wanted.push(mediaCallId);
       }
+      control.partner.tell({ kind: 'copiesWanted', mediaCallIds: wanted });
       return { wrong: 0, repaired: 0 };
     });
   }

@@ -39,6 +39,8 @@ export interface RtpengineMediaOptions {
   readonly loopback: string;
   /** Name of its interface on the service address of a home. */
   readonly interfaceOf: (home: string) => string;
+  /** Lets rtpengine read what the partner's has written down of a call. @returns false: nothing */
+  readonly readCopy: (mediaCallId: string) => Promise<boolean>;
   /** Where rtpengine says which keys were pressed (dtmf-log-dest); port 0 takes a free one. */
   readonly dtmfPort: number;
   readonly clock: Clock;
@@ -149,6 +151,17 @@ export class RtpengineMedia implements MediaPort {
   /** As `rtpengine-ctl active` does it; without it a node that comes back finds its calls nowhere (ADR 42). */
   async takeOver(): Promise<void> {
     await this.#order('active');
+  }
+
+  /** Should the address come here between the two, the call would be silent: nobody else is waited for (ADR 47). */
+  async giveBack(mediaCallId: string): Promise<boolean> {
+    this.#open.delete(mediaCallId);
+    try {
+      await this.#ng.send('delete', { 'call-id': mediaCallId });
+    } catch (error) {
+      if (!isOperatingError(error, 'MEDIA_REFUSED')) throw error;
+    }
+    return this.#options.readCopy(mediaCallId);
   }
 
   async findLost(): Promise<void> {

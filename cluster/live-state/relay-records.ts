@@ -31,6 +31,10 @@ for _, key in ipairs(KEYS) do
   end
 end
 return told`;
+const TELL_HERE = `
+if redis.call('EXISTS', KEYS[1]) == 0 then return 0 end
+redis.call('PUBLISH', ARGV[1] .. KEYS[1], 'set')
+return 1`;
 /**
  * Nothing is added to a record that the relay has written anew since, which is told again. One of the same length has the same
  * streams a few packets further, and what is added fits it.
@@ -41,11 +45,13 @@ redis.call('SETRANGE', KEYS[1], ARGV[1] - 1, ARGV[2] .. '}')
 return 1`;
 
 export class RelayRecords {
+  readonly #database: number;
   readonly #connection: RedisConnection;
   /** Who listens can ask nothing on the same connection. */
   readonly #listening: RedisConnection | undefined;
 
   constructor(options: RelayRecordsOptions) {
+    this.#database = options.database;
     this.#connection = new RedisConnection({ ...options, deadlineMs: DEADLINE_MS });
     const { onWritten } = options;
     if (onWritten !== undefined) this.#listening = this.#listen(options, onWritten);
@@ -101,6 +107,18 @@ export class RelayRecords {
         arguments: [String(Buffer.byteLength(record)), more],
       }),
     );
+  }
+
+  /**
+   * Of the local replica of the partner's records, which takes no writes: whoever listens to it is told that the call was written,
+   * and this node's relay reads it.
+   * @returns false: it is not written down @throws LIVE_STATE_AWAY
+   */
+  async tellHere(mediaCallId: string): Promise<boolean> {
+    const told = await this.#connection.ask('tell a call of the relay here', (client) =>
+      client.eval(TELL_HERE, { keys: [mediaCallId], arguments: [`__keyspace@${String(this.#database)}__:`] }),
+    );
+    return told === 1;
   }
 
   /** @returns how many of them are written down at all @throws LIVE_STATE_AWAY */

@@ -59,6 +59,14 @@ spec('records of the relay', (it) => {
     assert.equal([...(await records.read(['call-1', 'call-2']))], [['call-1', '{"json":1}']]);
   });
 
+  it('are told to the relay beside a replica, which takes no writes', async (t) => {
+    const { records, writer, heard } = await open(t);
+    await writer.ask('become a replica', (client) => client.sendCommand(['REPLICAOF', '127.0.0.1', '1']));
+    assert.equal([await records.tellHere('call-2'), await records.tellHere('call-1')], [false, true]);
+    await waitFor('the event is heard', () => heard.length > 0 || notYet('nothing heard'));
+    assert.equal(heard, ['call-1 set']);
+  });
+
   it('are completed as they were read, which is not told as written by the relay', async (t) => {
     const { records, written, writer, heard } = await open(t);
     await records.complete('call-1', '{"json":1}', ',"more":[2]');

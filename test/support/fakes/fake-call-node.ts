@@ -45,6 +45,8 @@ export class FakeCallNode {
   readonly dialled = new Map<string, string>();
   /** Triggers, in the log of which it stands. */
   readonly undone: string[] = [];
+  /** Calls that its relay has made copies of the partner's. */
+  readonly givenBack: string[] = [];
   /** How long the relay takes. */
   relayMs = 0;
   isRelayIll = false;
@@ -263,6 +265,10 @@ export class FakeCallNode {
         takeOver: done,
       },
       play: () => Promise.resolve({ lengthMs: 1000 }),
+      giveBack: (mediaCallId) => {
+        this.givenBack.push(mediaCallId);
+        return Promise.resolve(true);
+      },
       close: () => Promise.resolve({}),
     };
   }

@@ -81,6 +81,10 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
     renew: () => soon('relay'),
     play: () => soon({ lengthMs: 1000 }),
     stopPlaying: () => soon(undefined),
+    giveBack: (mediaCallId) => {
+      open.delete(mediaCallId);
+      return soon(true);
+    },
     close: (mediaCallId) => {
       open.delete(mediaCallId);
       return soon({});

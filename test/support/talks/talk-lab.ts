@@ -96,7 +96,7 @@ export class TalkLab {
     this.#prompts = new PromptFiles(directory, () => ['zh'], findRecording);
     this.media = new RtpengineMedia({
       ...{ url: relay.url, loopback: 'lo', interfaceOf: () => 'lo', dtmfPort: keysPort },
-      ...{ clock: this.clock, log: this.#log },
+      ...{ readCopy: () => Promise.resolve(false), clock: this.clock, log: this.#log },
       onEvent: (event) => {
         if (event.kind === 'lost') this.#find(event.mediaCallId)?.apply({ kind: 'mediaLost' });
         if (event.kind === 'dtmf') this.#keys.set(event.leg.legTag, event.key);

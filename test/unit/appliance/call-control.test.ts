@@ -291,6 +291,19 @@ spec('a seat that is in a call', (it) => {
     assert.is(state(), 'ready', 'the partner does not have it');
   });
 
+  it('that has gone to the partner keeps its media here while its address is coming back', async () => {
+    const { clock, a } = await openTalk('a', 'a');
+    const mediaCallIds = a.control.letGo('a', clock.sleep(5000)).map(({ mediaCallId }) => mediaCallId);
+    await clock.advance(4900);
+    a.control.holdSeats('address a');
+    await clock.advance(4000);
+    assert.equal(a.givenBack, []);
+    a.control.releaseSeats('address a');
+    await clock.advance(2000);
+    assert.is(mediaCallIds.length, 1);
+    assert.equal(a.givenBack, mediaCallIds, 'it has not come with it');
+  });
+
   it('that is on its way here stays busy, though the partner tells of it no more', async () => {
     const { clock, a, b, state } = await openTalk('b', 'b');
     a.control.holdSeats('address b');

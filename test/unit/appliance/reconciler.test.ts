@@ -42,6 +42,10 @@ class Bench {
           this.writtenDown.push(mediaCallId);
           return Promise.resolve();
         },
+        giveBack: (id) => {
+          this.closed.push(id);
+          return Promise.resolve(id !== 'not written down');
+        },
         close: (id) => {
           this.closed.push(id);
           return Promise.resolve(undefined);
@@ -133,14 +137,14 @@ spec('what is left over', (it) => {
     assert.ok(bench.reconciler.areCopiesTold);
   });
 
-  it('goes back to the partner after a takeover: its relay tells of it anew, and nothing of ours is touched', async () => {
+  it('goes back to the partner after a takeover, who is asked for what cannot be read here; nothing of ours is touched', async () => {
     const bench = new Bench();
     bench.open.add('ours');
-    bench.sessions = { own: ['ours', 'made ours'], copies: [] };
+    bench.sessions = { own: ['ours', 'made ours', 'not written down'], copies: [] };
     void bench.reconciler.shed();
     await bench.clock.advance(700);
-    assert.equal(bench.closed, ['made ours']);
-    assert.equal(bench.told, [{ kind: 'copiesWanted', mediaCallIds: ['made ours'] }]);
+    assert.equal(bench.closed, ['made ours', 'not written down']);
+    assert.equal(bench.told, [{ kind: 'copiesWanted', mediaCallIds: ['not written down'] }]);
   });
 
   it('is not touched when the partner has just died, whose other address is about to come here', async () => {

@@ -119,6 +119,7 @@ class Bench {
       unblock: (legs) => relay(`unblock ${legs.map(({ legTag }) => legTag).join(' ')}`).then(() => undefined),
       writeDown: () => Promise.resolve(),
       takeOver: () => Promise.resolve(),
+      giveBack: () => Promise.resolve(true),
       findLost: () => Promise.resolve(),
       openAlone: ({ home }) => {
         this.homes.add(home);
