@@ -263,6 +263,7 @@ class TakeoverBench {
     const isHeard = (one: string): boolean =>
       one === '' || (hears(after.patients.get(one)) && hears(after.seats.get(one)));
     add('lostEstablished', lost(scene.talking, isHeard));
+    for (const one of ownedBy('a', scene.talking)) if (!isHeard(one)) this.#tell('silent', one, after);
     add(
       'lostHeld',
       lost(scene.held, (one) => hears(after.patients.get(one))),
@@ -283,6 +284,16 @@ class TakeoverBench {
       ownedBy('a', some),
     );
     add('ownedCalls', owned.length);
+  }
+
+  /** Where to look: packets that are refused were encrypted by another count, lost ones had no relay. */
+  #tell(what: string, number: string, { patients, seats }: Seen): void {
+    const [patient, seat] = [patients.get(number), seats.get(number)];
+    const heard = [patient, seat].map((call) => {
+      const { received = 0, lost = 0, refused = 0 } = call?.audio ?? {};
+      return `${String(received)} packets, ${String(lost)} lost, ${String(refused)} refused`;
+    });
+    this.#context.say(`${what}: ${number} with ${this.#ward.describe(seat?.agent)}: ${heard.join(' and ')}`);
   }
 
   #judgeMedia({ talking }: Scene, before: Seen, after: Seen): void {
@@ -349,8 +360,9 @@ class TakeoverBench {
     for (const { number, missing, doubled } of directions(talking, before, after)) {
       const seat = before.seats.get(number)?.agent;
       // What is transcoded has sequence numbers of each relay's own.
-      if (this.#ward.isPlain(seat) || this.#ward.isSealed(seat))
-        this.#context.add('mediaGapPlannedPackets', missing + doubled);
+      if (!this.#ward.isPlain(seat) && !this.#ward.isSealed(seat)) continue;
+      this.#context.add('mediaGapPlannedPackets', missing + doubled);
+      if (missing + doubled > 0) this.#tell('disturbed by a planned move', number, after);
     }
     await waitFor('everything is in sync', () => isEverythingInSync(this.#box), { deadlineMs: 30_000 });
   }

@@ -276,6 +276,12 @@ export class Ward {
     return sendsAll(this.#indexOf(extension));
   }
 
+  /** For people: what kind of phone it is. */
+  describe(extension: string | undefined): string {
+    const { protocol = 'udp', isSecure, codecs = [] } = kindOf(this.#indexOf(extension), 'a');
+    return `${String(extension)} (${protocol}, ${isSecure === true ? 'SRTP' : 'RTP'}, ${codecs.join()})`;
+  }
+
   #indexOf(extension: string | undefined): number {
     return this.#seats.findIndex((seat) => seat.extension === extension);
   }
