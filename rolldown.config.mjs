@@ -20,6 +20,9 @@ const PROGRAMS = {
 const TALKATIVE = /node_modules\/(?:drachtio-srf|rtpengine-client)\//;
 const DEBUG_STATEMENT = /^(\s*)(debug(?:Socket)?)\(/gm;
 
+/** A switch of drachtio-srf that no node sets; it asks the environment for it at each header of each message. */
+const NEVER_SET = { 'process.env.DRACHTIO_PRESERVE_HEADER_NAMES': 'undefined' };
+
 const quieten = {
   name: 'quieten',
   transform(code, id) {
@@ -42,6 +45,7 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
   // A part of it is machine code, which lies in its own folder.
   external: ['@node-rs/argon2'],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
+  transform: { define: NEVER_SET },
   plugins: [quieten, shapes],
   logLevel: 'silent',
 }));

@@ -8,7 +8,7 @@ import type { DispatchSettings } from './queue/dispatch-settings.js';
 import { nextDispatchState, openDispatch } from './queue/dispatch-state.js';
 import type { DispatchEffect, DispatchEvent, DispatchState } from './queue/dispatch-types.js';
 import { nextDispatchDeadline } from './queue/pass-time.js';
-import { isFree } from './queue/seat.js';
+import { isFree, type Seat } from './queue/seat.js';
 
 export interface DispatcherOptions {
   readonly node: string;
@@ -67,7 +67,7 @@ export class Dispatcher {
   }
 
   #step(event: DispatchEvent): void {
-    const { clock, log, onEffect } = this.#options;
+    const { clock, log, onEffect, onTell } = this.#options;
     const before = this.#state;
     this.#steppedWallMs = clock.wallMs();
     const { state, effects } = nextDispatchState(before, event, this.#steppedWallMs);
@@ -75,9 +75,10 @@ export class Dispatcher {
     // What a seat of the partner's did goes first: the entry that it rang for must not be gone before (rule 16).
     for (const effect of effects) if (effect.kind === 'rang') onEffect(effect);
     // Between two messages the partner must not see more free seats than there are: it would give away the reserve.
-    this.#tellSeats(before.seats, state.seats, false);
+    const seats = this.#findChanged(before.seats, state.seats);
+    for (const seat of seats) if (!isFree(seat)) onTell({ kind: 'seat', seat });
     this.#keepEntries(before.entries, state.entries);
-    this.#tellSeats(before.seats, state.seats, true);
+    for (const seat of seats) if (isFree(seat)) onTell({ kind: 'seat', seat });
     if (event.kind === 'callHandled') this.#tellHandling(event.departmentId);
     for (const effect of effects) {
       if (effect.kind === 'ignored')
@@ -102,12 +103,11 @@ export class Dispatcher {
       }
   }
 
-  #tellSeats(before: DispatchState['seats'], now: DispatchState['seats'], areFree: boolean): void {
-    if (before === now) return;
-    const { node, onTell } = this.#options;
-    for (const seat of Object.values(now))
-      if (before[seat.seatId] !== seat && seat.dispatchNode === node && isFree(seat) === areFree)
-        onTell({ kind: 'seat', seat });
+  /** Of the seats that this node dispatches. */
+  #findChanged(before: DispatchState['seats'], now: DispatchState['seats']): readonly Seat[] {
+    if (before === now) return [];
+    const { node } = this.#options;
+    return Object.values(now).filter((seat) => seat.dispatchNode === node && before[seat.seatId] !== seat);
   }
 
   /** What the partner has told is not told back. */

@@ -583,16 +583,19 @@ export class SeatBook {
     const hasChanged = entry.state !== state;
     entry.state = state;
     if (hasChanged) this.#keep(entry);
-    for (const effect of effects) this.#run(entry, effect);
+    for (const effect of effects) this.#run(entry, effect, event);
   }
 
-  #run(entry: SeatEntry, effect: CallTakerEffect): void {
+  #run(entry: SeatEntry, effect: CallTakerEffect, cause: CallTakerEvent): void {
     const { listener, log } = this.#options;
     switch (effect.kind) {
-      case 'seatChanged':
-        log.info({ seat: entry.seat.id, state: effect.state, reason: effect.reason }, 'seat changed');
+      case 'seatChanged': {
+        // What calls do to a seat stands in their records.
+        const level = ['callBegan', 'callEnded', 'tick'].includes(cause.kind) ? 'debug' : 'info';
+        log[level]({ seat: entry.seat.id, state: effect.state, reason: effect.reason }, 'seat changed');
         this.#tellQueue(entry);
         break;
+      }
       case 'dispositionNoted':
         listener.onDisposition(effect.callId, effect.code);
         break;

@@ -68,14 +68,12 @@ const YOUNG_GENERATION = ['--min-semi-space-size=16', '--max-semi-space-size=16'
 /** V8 compiles and collects in four more threads, which have the priority of the one that serves calls, and take its core. */
 const ONE_HELPER_THREAD = '--v8-pool-size=1';
 
+/** For Node, of a program that answers messages all the time. */
+export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
+
 /** A program of ours, with everything it imports in one file (rolldown.config.mjs): it starts in half the time. */
 export function ourProgram(node: NodeDocument, name: 'admin' | 'calls' | 'node' | 'sip-engine'): Command {
-  return [
-    node.paths.node,
-    ...YOUNG_GENERATION,
-    ONE_HELPER_THREAD,
-    `${node.paths.wardline}/artefacts/programs/${name}.js`,
-  ];
+  return [node.paths.node, ...NODE_FLAGS, `${node.paths.wardline}/artefacts/programs/${name}.js`];
 }
 
 /** With the two documents that most of our processes are started with. */

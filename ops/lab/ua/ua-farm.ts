@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../../cluster/base/clock.js';
+import { NODE_FLAGS } from '../../../firmware-config/services/service-defaults.js';
 import { asEquipment, diesWithParent, inNamespace } from '../shell.js';
 import type { HostPort } from './sip-wire.js';
 import type { AgentOrder, CallOrder, Totals, UaEvent, UaOrder } from './ua-orders.js';
@@ -31,7 +32,7 @@ export class UaFarm {
   /** @param namespace undefined: here */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
     const program = fileURLToPath(new URL('ua-main.js', import.meta.url));
-    const words = diesWithParent(asEquipment([process.execPath, program]));
+    const words = diesWithParent(asEquipment([process.execPath, ...NODE_FLAGS, program]));
     const [command, ...args] = namespace === undefined ? words : inNamespace(namespace, words);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     const farm = new UaFarm(child, clock);
