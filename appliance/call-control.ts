@@ -758,12 +758,11 @@ export class CallControl implements SignallingListener, CallHouse {
 
   /** One after the other: for a moment each has no copy here, and their address may be on its way back. */
   async #forgetAll(going: readonly CallState[]): Promise<void> {
-    const mediaCallIds: string[] = [];
     for (const left of going) {
       while (this.#seatsHeld.has(`address ${left.home}`)) await this.#options.clock.sleep(TAKING_MS);
-      mediaCallIds.push(...(await this.#forgetLeft(left)));
+      await this.#forgetLeft(left);
     }
-    if (going.length > 0) this.partner.tell({ kind: 'copiesWanted', mediaCallIds });
+    if (going.length > 0) this.partner.tell({ kind: 'copiesWanted', mediaCallIds: [] });
   }
 
   /** The other way round: which seats are in the calls that went there the partner tells, at the latest when the link is back. */
@@ -785,21 +784,16 @@ export class CallControl implements SignallingListener, CallHouse {
     return [...serviceAddresses].some(([other, one]) => one === address && other !== home);
   }
 
-  /** @returns its name at the relay, when the partner has to tell of it */
-  async #forgetLeft(left: CallState): Promise<readonly string[]> {
-    const { facts, media, log } = this.#options;
+  async #forgetLeft(left: CallState): Promise<void> {
+    const { facts, media } = this.#options;
     const { callId, mediaCallId } = left;
     // It may have come back meanwhile, and gone again.
-    if (this.#leaving.get(callId) !== left) return [];
+    if (this.#leaving.get(callId) !== left) return;
     this.#leaving.delete(callId);
     for (const kind of ['call', 'queueEntry'] as const) facts.remove(kind, callId);
-    try {
-      // The partner has told of it while this relay still believed that it was its own, and listened to nobody.
-      if (await media.giveBack(mediaCallId)) return [];
-    } catch (error) {
-      log.debug({ err: error, call: callId }, 'the relay has no copy of the call');
-    }
-    return [mediaCallId];
+    // The partner has told of it while this relay still believed that it was its own, and listened to nobody.
+    if (!(await media.giveBack(mediaCallId)))
+      this.partner.tell({ kind: 'copiesWanted', mediaCallIds: [mediaCallId] });
   }
 
   /** @param mediaCallIds that another relay, or another process, had before; emergencies first, then the oldest */

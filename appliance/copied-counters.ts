@@ -75,10 +75,12 @@ export class CopiedCounters {
   /**
    * After a takeover, when our relay has written down all calls: compares how it counts with how the partner's did. Never rejects.
    * @param calls as the partner had them; they need not go on here yet
+   * @param isPlanned our relay may have had them a moment ago, and is behind until packets have come: then these are waited for
    * @param onLost told of encrypted calls in which somebody may hear nothing, each once, by their names at the relay
    */
   async compare(
     calls: readonly CallState[],
+    isPlanned: boolean,
     onLost: (mediaCallIds: ReadonlySet<string>) => void,
   ): Promise<void> {
     const { own, partner, clock, log } = this.#options;
@@ -88,7 +90,13 @@ export class CopiedCounters {
     try {
       // Once: a partner that lives removes it in a moment.
       const before = await partner?.read(idsOf(unheard));
-      for (const writtenMs of [...WRITTEN_MS, undefined]) {
+      for (const writtenMs of isPlanned ? WRITTEN_MS : [0, ...WRITTEN_MS]) {
+        if (unheard.length === 0) return;
+        if (writtenMs > 0) {
+          // All at once, since somebody may hear nothing meanwhile.
+          await Promise.all(unheard.map((call) => this.#writeDown(call)));
+          await clock.sleep(writtenMs);
+        }
         const now = await own.read(idsOf(unheard));
         const judged = unheard.map((call) => {
           const { mediaCallId: id } = call;
@@ -97,10 +105,6 @@ export class CopiedCounters {
         const lost = judged.flatMap(({ call, is }) => (is === 'lost' ? call.mediaCallId : []));
         unheard = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
         if (lost.length > 0) onLost(new Set(lost));
-        if (unheard.length === 0 || writtenMs === undefined) return;
-        // All at once, since somebody may hear nothing meanwhile.
-        await Promise.all(unheard.map((call) => this.#writeDown(call)));
-        await clock.sleep(writtenMs);
       }
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');

@@ -86,7 +86,10 @@ export type PartnerMessage =
   | { readonly kind: 'copies'; readonly mediaCallIds: readonly string[] }
   /** Of such copies those that are of no call any more. */
   | { readonly kind: 'copiesOver'; readonly mediaCallIds: readonly string[] }
-  /** The sender's relay has forgotten calls that are at the receiver. Of these among them it has no copy. */
+  /**
+   * The sender's relay has forgotten calls that are at the receiver, and of those that are named it has no copy. With none named
+   * the receiver still looks whether its own relay has dropped one with them.
+   */
   | { readonly kind: 'copiesWanted'; readonly mediaCallIds: readonly string[] }
   /** Calls of the sender's at each trunk. */
   | { readonly kind: 'lines'; readonly lines: LinesInUse }

@@ -138,15 +138,14 @@ export class Reconciler {
       await clock.sleep(LINK_LOOK_MS);
     await this.#try('relay', async () => {
       const { own } = await media.sessions();
-      const wanted: string[] = [];
-      for (const mediaCallId of own) {
+      for (const id of own) {
         await settled();
         // Then they are about to come here.
         if (!control.partner.isUp) break;
-        if (!media.openCalls.has(mediaCallId) && !(await media.giveBack(mediaCallId)))
-          wanted.push(mediaCallId);
+        if (!media.openCalls.has(id) && !(await media.giveBack(id)))
+          control.partner.tell({ kind: 'copiesWanted', mediaCallIds: [id] });
       }
-      control.partner.tell({ kind: 'copiesWanted', mediaCallIds: wanted });
+      control.partner.tell({ kind: 'copiesWanted', mediaCallIds: [] });
       return { wrong: 0, repaired: 0 };
     });
   }

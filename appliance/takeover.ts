@@ -310,7 +310,7 @@ export class Takeover {
       this.#readPast(home, generation),
     );
     if (past === undefined || !this.#isStill(home, generation)) return false;
-    void relay.then(() => this.#rekeyLost(past.calls));
+    void relay.then(() => this.#rekeyLost(past.calls, isPlanned));
     // Whoever waits has his clock back before a relay that hangs has been given up.
     await Promise.race([relay, clock.sleep(RELAY_MS_MAX)]);
     // Nobody would let them go any more.
@@ -351,15 +351,19 @@ export class Takeover {
    * Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. That is found
    * out while the dialogs are still being taken over, before music and ringing keep the relay busy.
    */
-  #rekeyLost(calls: readonly CallState[]): Promise<void> {
+  #rekeyLost(calls: readonly CallState[], isPlanned: boolean): Promise<void> {
     const { control, counters, log } = this.#options;
-    return counters.compare(calls, (mediaCallIds) => {
-      log.info(
-        { calls: mediaCallIds.size },
-        'the relay has lost count of encrypted calls, they get fresh keys',
-      );
-      void this.#running.then(() => control.rekey(mediaCallIds));
+    return counters.compare(calls, isPlanned, (mediaCallIds) => {
+      log.info({ calls: mediaCallIds.size }, 'the relay may have lost count of encrypted calls');
+      void this.#untilAllHere().then(() => control.rekey(mediaCallIds));
     });
+  }
+
+  /** The other address may come meanwhile, with a party of these calls. */
+  async #untilAllHere(): Promise<void> {
+    const running = this.#running;
+    await running;
+    if (running !== this.#running) await this.#untilAllHere();
   }
 
   /** In the first generation nobody has had the address before: a site was switched on. */

@@ -89,8 +89,8 @@ export interface MediaPort {
   /** The copies of the partner's calls, which are relayed already, are calls of this node, and written down. */
   takeOver(): Promise<void>;
   /**
-   * The relay has a call for its own that goes on at the partner: it forgets it, and makes a copy of the partner's in its place.
-   * @returns false: it has none now, and the partner has to tell of the call
+   * The relay has a call for its own that goes on at the partner: it forgets it, and is told to read the partner's record. Never
+   * rejects. @returns false: there is none, or the relay could not be told; the partner has to tell of the call
    */
   giveBack(mediaCallId: string): Promise<boolean>;
   /** Tells as `lost` whatever calls the relay does not have, which it otherwise looks for every 10 s. Never rejects. */

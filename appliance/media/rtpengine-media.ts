@@ -155,13 +155,15 @@ export class RtpengineMedia implements MediaPort {
 
   /** Should the address come here between the two, the call would be silent: nobody else is waited for (ADR 47). */
   async giveBack(mediaCallId: string): Promise<boolean> {
+    const { readCopy, log } = this.#options;
     this.#open.delete(mediaCallId);
     try {
       await this.#ng.send('delete', { 'call-id': mediaCallId });
+      return await readCopy(mediaCallId);
     } catch (error) {
-      if (!isOperatingError(error, 'MEDIA_REFUSED')) throw error;
+      log.debug({ err: error, mediaCallId }, 'the relay has made no copy of the call');
+      return false;
     }
-    return this.#options.readCopy(mediaCallId);
   }
 
   async findLost(): Promise<void> {

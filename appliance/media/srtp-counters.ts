@@ -39,19 +39,25 @@ function readTable(record: string, legTag: string): readonly Stream[] {
 }
 
 /** Each stream once: the party that sends it has its way in, the one that hears it its way out. */
-function readStreams(record: string, legTags: readonly string[]): readonly Stream[] {
+function readStreams(record: string, legTags: readonly string[]): ReadonlyMap<string, Stream> {
   const streams = new Map<string, Stream>();
   for (const stream of legTags.flatMap((legTag) => readTable(record, legTag))) {
     const { ssrc = '' } = stream;
     const known = streams.get(ssrc);
     streams.set(ssrc, known === undefined ? stream : joined(known, stream));
   }
-  return [...streams.values()].filter((stream) => INDEXES.some((name) => indexOf(stream, name) > 0));
+  return new Map([...streams].filter(([, stream]) => INDEXES.some((name) => indexOf(stream, name) > 0)));
 }
 
-/** What one party's table does not know of a stream, the other's does. */
+/**
+ * Of two parties that encrypt. He who sends the stream has counted further on its way in; what he has of its way out is of an
+ * old copy, and may be of a party that has left.
+ */
 function joined(one: Stream, other: Stream): Stream {
+  const ahead = indexOf(one, 'in_srtp_index') - indexOf(other, 'in_srtp_index');
   const values = Object.keys(one).map((name) => {
+    if (name === 'out_srtp_index' && ahead !== 0)
+      return [name, String((ahead > 0 ? other : one)[name])] as const;
     const pick = name.endsWith('_payload_type') ? Math.min : Math.max;
     return [name, String(pick(Number(one[name]), Number(other[name])))] as const;
   });
@@ -68,7 +74,7 @@ function indexOf(stream: Stream | undefined, name: (typeof INDEXES)[number]): nu
  */
 export function missingCounters(record: string, legTags: readonly string[]): string | undefined {
   if (record.includes(KNOWN)) return undefined;
-  const streams = readStreams(record, legTags).map((stream) => ({
+  const streams = [...readStreams(record, legTags).values()].map((stream) => ({
     ...stream,
     out_srtcp_index: String(indexOf(stream, 'out_srtcp_index') + RTCP_AHEAD),
   }));
@@ -123,23 +129,18 @@ function judgeStream(was: number, is: number, aheadMax: number, isReceived: bool
  * @returns whether it goes on counting where the other was; `lost` also when one of them has written nothing of it yet
  */
 export function judgeCounting(before: string, now: string, legTags: readonly string[]): Counting {
-  const copied = new Map(readStreams(before, legTags).map((stream) => [stream['ssrc'], stream]));
+  const [copied, counted] = [readStreams(before, legTags), readStreams(now, legTags)];
   if (copied.size === 0 || now === '' || hasNewErrors(before, now)) return 'lost';
   const [aheadMax, received] = [packetsBetween(before, now), readReceived(now)];
-  const ways = legTags.flatMap((legTag) => {
-    const streams = new Map(readTable(now, legTag).map((stream) => [stream['ssrc'], stream]));
-    const ssrcs = [...new Set([...copied.keys(), ...streams.keys()])];
-    return WAYS.map((way) =>
-      ssrcs.map((ssrc) =>
-        judgeStream(
-          indexOf(copied.get(ssrc), way),
-          indexOf(streams.get(ssrc), way),
-          aheadMax,
-          received.has(ssrc),
-        ),
-      ),
-    );
-  });
+  const ssrcs = [...new Set([...copied.keys(), ...counted.keys()])];
+  const ways = WAYS.map((way) =>
+    ssrcs.map((ssrc) => {
+      const [was, is] = [indexOf(copied.get(ssrc), way), indexOf(counted.get(ssrc), way)];
+      return judgeStream(was, is, aheadMax, received.has(ssrc));
+    }),
+  );
   if (ways.flat().includes('lost')) return 'lost';
-  return ways.every((streams) => streams.includes('kept')) ? 'kept' : 'unheard';
+  const isHeard = (way: readonly Counting[]): boolean =>
+    way.filter((one) => one === 'kept').length >= legTags.length;
+  return ways.every(isHeard) ? 'kept' : 'unheard';
 }

@@ -165,7 +165,7 @@ export class CallProcess {
       ...{
         media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
         counters: {
-          compare: (calls, onLost) => {
+          compare: (calls, _isPlanned, onLost) => {
             onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
             return Promise.resolve();
           },

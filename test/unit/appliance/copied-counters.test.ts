@@ -47,6 +47,7 @@ class Bench {
   readonly partner = new Records();
   readonly writtenDown: string[] = [];
   isPartnerThere = true;
+  isPlanned = false;
   readonly counters: CopiedCounters;
 
   constructor() {
@@ -74,7 +75,7 @@ class Bench {
   async lost(...ids: readonly string[]): Promise<readonly string[]> {
     const lost: string[] = [];
     const calls = CALLS.filter(({ mediaCallId }) => ids.includes(mediaCallId));
-    void this.counters.compare(calls, (some) => lost.push(...some));
+    void this.counters.compare(calls, this.isPlanned, (some) => lost.push(...some));
     await this.clock.advance(150);
     return lost;
   }
@@ -141,6 +142,15 @@ spec('the copies of encrypted calls', (it) => {
     await bench.clock.advance(ROUND_MS);
     assert.equal(lost, ['sealed']);
     assert.equal(bench.writtenDown, ['sealed', 'sealed', 'sealed'], 'no order for a call that is heard');
+  });
+
+  it('are not judged after a planned move before packets can have come: the relay may have had them before', async () => {
+    const bench = new Bench();
+    bench.isPlanned = true;
+    bench.partner.set('sealed', record(70_100));
+    bench.own.set('sealed', record(70_000));
+    bench.clock.schedule(20, () => bench.own.set('sealed', record(70_110)));
+    assert.equal(await bench.lost('sealed'), []);
   });
 
   it('are lost, so that phones need fresh keys, where our relay counts otherwise or nobody knows', async () => {

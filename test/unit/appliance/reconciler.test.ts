@@ -144,7 +144,10 @@ spec('what is left over', (it) => {
     void bench.reconciler.shed();
     await bench.clock.advance(700);
     assert.equal(bench.closed, ['made ours', 'not written down']);
-    assert.equal(bench.told, [{ kind: 'copiesWanted', mediaCallIds: ['not written down'] }]);
+    assert.equal(bench.told, [
+      { kind: 'copiesWanted', mediaCallIds: ['not written down'] },
+      { kind: 'copiesWanted', mediaCallIds: [] },
+    ]);
   });
 
   it('is not touched when the partner has just died, whose other address is about to come here', async () => {

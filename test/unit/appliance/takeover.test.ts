@@ -101,9 +101,9 @@ class Bench {
       signalling: { adoptLegs: () => this.sip.then(() => new Set()) },
       media: { findLost: () => Promise.resolve(), takeOver: () => this.relay },
       counters: {
-        compare: (calls, onLost) => {
+        compare: (calls, _isPlanned, onLost) => {
           this.compared.push(...calls.map(({ mediaCallId }) => mediaCallId));
-          onLost(new Set(this.compared));
+          if (calls.length > 0) onLost(new Set(this.compared));
           return Promise.resolve();
         },
       },
@@ -157,6 +157,18 @@ spec('calls that move with their address', (it) => {
     await bench.hold('b', 'a', 2);
     assert.equal([bench.compared, bench.rekeyed], [[CALL.mediaCallId], []]);
     await bench.clock.advance(400);
+    assert.equal(bench.rekeyed, [CALL.mediaCallId]);
+  });
+
+  it('get fresh keys only when the other address is here too, if that comes meanwhile: it may bring their phone', async () => {
+    const bench = withSilentRelay();
+    bench.relay = Promise.resolve();
+    bench.sip = bench.clock.sleep(200);
+    await bench.hold('b', 'a', 2);
+    bench.sip = bench.clock.sleep(1000);
+    await bench.hold('a', 'a', 2);
+    assert.equal(bench.rekeyed, []);
+    await bench.clock.advance(1000);
     assert.equal(bench.rekeyed, [CALL.mediaCallId]);
   });
 

@@ -79,6 +79,28 @@ spec('how far encrypted streams are', (it) => {
     assert.match(missingCounters(handedOn, ['colleague']) ?? '', /"out_srtp_index":"15500"/);
   });
 
+  it('is that of who hears a stream, and not of an old copy that stays with its sender when both encrypt', () => {
+    const handedOn = record([{ ssrc: '2', into: 81_036, out: 70_000 }], [], [{ ssrc: '2', out: 15_500 }]);
+    const missing = missingCounters(handedOn, ['patient', 'colleague']) ?? '';
+    assert.match(missing, /"in_srtp_index":"81036".*"out_srtp_index":"15500"/);
+  });
+
+  it('is known of two who encrypt when packets of both have passed', () => {
+    const both = (one: number, two: number): string =>
+      record(
+        [
+          { ssrc: '1', into: one },
+          { ssrc: '2', out: two },
+        ],
+        [
+          { ssrc: '1', out: one },
+          { ssrc: '2', into: two },
+        ],
+      );
+    const judgeBoth = (now: string): string => judgeCounting(both(70_000, 90_000), now, ['patient', 'seat']);
+    assert.equal([both(70_050, 90_000), both(70_050, 90_050)].map(judgeBoth), ['unheard', 'kept']);
+  });
+
   it('is right at the next relay when it counts on, and wrong when it has begun anew', () => {
     const before = at(65_859, 70_000);
     assert.is(judge(before, after(22, at(66_900, 71_100))), 'kept');
