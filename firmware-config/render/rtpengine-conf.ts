@@ -93,7 +93,7 @@ export function renderRtpengineConf(site: Site, node: NodeDocument, password: st
     `log-level = ${String(LOG_LEVELS[node.logLevel])}`,
     '# The node service asks /ping every second; each would be a line of the log.',
     'log-level-http = 5',
-    '# All threads that send what is played or transcoded wake up for each packet, and one of them has it (ADR 47).',
+    '# All threads that send what is played or transcoded wake up for each packet, and one of them has it.',
     'media-num-threads = 1',
     '# Lowered the worst gap between packets at 300 calls from 323 to 204 ms; below keepalived.',
     'scheduling = rr',
