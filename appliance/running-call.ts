@@ -27,6 +27,7 @@ import { mediaErrors } from './media/errors.js';
 import {
   answerSameMedia,
   codecOf,
+  isAtOtherPort,
   isHold,
   isSameKey,
   isSealedThrough,
@@ -587,9 +588,24 @@ export class RunningCall {
       await offered;
       const { name, caller, place } = this.#state;
       const isHeard = caller.isAnswered || this.#answering !== undefined;
-      if (name === 'seeking' && place !== undefined && isHeard)
-        await this.#options.media.openAlone(this.#mediaLeg(caller.legId), this.#agreed(caller));
+      if (name !== 'seeking' || place === undefined || !isHeard) return;
+      this.#checkPort(
+        await this.#options.media.openAlone(this.#mediaLeg(caller.legId), this.#agreed(caller)),
+      );
     });
+  }
+
+  /**
+   * An offer that has waited for a relay which came back empty opens the call anew under its old name, so that nobody misses it
+   * there. The caller would go on sending to the port of before.
+   * @param answer what the relay would tell him now
+   */
+  #checkPort(answer: string): void {
+    const { legId, isAnswered } = this.#state.caller;
+    if (!isAnswered || this.#isRenewing || this.#untold.has(legId)) return;
+    if (!isAtOtherPort(this.#options.signalling.toldTo(legId) ?? '', answer)) return;
+    this.#log.warn({ leg: legId }, 'the relay has the caller at another port than he was told');
+    this.apply({ kind: 'mediaLost' });
   }
 
   #offerFromCaller(legId: string, profile: MediaProfile): Promise<string> {
@@ -648,7 +664,9 @@ export class RunningCall {
         void this.#quietly(async () => {
           await this.#tell(caller.legId, answer);
         });
-      if (await this.#hasAnswer(caller, answer, mediaCallId)) this.apply({ kind: 'joined', legId, sdp });
+      if (!(await this.#hasAnswer(caller, answer, mediaCallId))) return;
+      this.apply({ kind: 'joined', legId, sdp });
+      if (!isPassed) this.#checkPort(answer);
     } catch (error) {
       this.#log.error({ err: error, leg: legId }, 'the parties cannot be joined');
       this.apply({ kind: 'joinFailed', legId, status: statusOf(error) });

@@ -327,6 +327,12 @@ function nextVersion(line: string): string {
   return head === '' ? line : `${head}${String(Number(version) + 1)}${rest}`;
 }
 
+/** Whether two descriptions of ours tell a party to send its sound to different ports. */
+export function isAtOtherPort(one: string, other: string): boolean {
+  const [port, otherPort] = [one, other].map((sdp) => /^m=audio ([1-9]\d*)/m.exec(sdp)?.[1]);
+  return port !== undefined && otherPort !== undefined && port !== otherPort;
+}
+
 /** Whether a party wants its RTP encrypted. */
 export function profileOf(sdp: string): 'rtp' | 'srtp' {
   return findAudio(parse(sdp))?.protocol.includes('SAVP') === true ? 'srtp' : 'rtp';

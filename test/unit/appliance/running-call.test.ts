@@ -575,6 +575,19 @@ spec('a call at work', (it) => {
     assert.is(said, 'offer c-1 rtp, re-INVITE, join c-1, 200, close');
   });
 
+  for (const isAnswered of [false, true])
+    it(`gives new media to a caller whom ${isAnswered ? 'an answer' : 'an offer'} has put at another port of a relay that forgot him`, async () => {
+      const bench = new Bench();
+      bench.ours = bench.answer = 'm=audio 30000 RTP/AVP 8';
+      await bench.do(queued, 1000);
+      if (isAnswered) await bench.do(offered, 10);
+      assert.is(bench.call.state.mediaCallId, 'm');
+      bench.answer = 'm=audio 31000 RTP/AVP 8';
+      await bench.do(isAnswered ? { kind: 'legAnswered', legId: 'c-1', sdp: 'x' } : offered, 10);
+      if (isAnswered) await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
+      assert.is(bench.call.state.mediaCallId, 'new');
+    });
+
   it('lets both be heard at a relay that remembers who was silenced', async () => {
     const bench = await talkSealed();
     const held = { kind: 'legRenegotiated', legId: 'c-1', sdp: 'x' } as const;
