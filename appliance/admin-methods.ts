@@ -196,13 +196,23 @@ async function commandSeat(control: CallControl, params: RpcParams): Promise<obj
 
 /** The panel shows a number to whom the phones show it. */
 function describeCall(call: CallState): object {
-  const { callId, name, direction, place, dialled, openedWallMs, departmentId } = call;
+  const { callId, home, name, direction, place, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party | undefined): Party | undefined =>
     party?.kind === 'trunk'
       ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
       : party;
   return {
-    ...{ callId, name, direction, place, dialled, openedWallMs, departmentId, isEmergency: isUrgent(call) },
+    ...{
+      callId,
+      home,
+      name,
+      direction,
+      place,
+      dialled,
+      openedWallMs,
+      departmentId,
+      isEmergency: isUrgent(call),
+    },
     ...{ caller: shown(call.caller.party), other: shown(call.other?.party) },
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],

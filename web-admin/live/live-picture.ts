@@ -187,6 +187,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Pi
   const mark = entry?.emergency;
   return {
     ...{ callId: call.callId, node, state: call.name, direction: call.direction, dialled: call.dialled },
+    ...(call.home === undefined ? {} : { home: call.home }),
     departmentId: entry?.departmentId ?? place?.departmentId ?? call.departmentId ?? null,
     priority: entry?.priority ?? place?.priority ?? 0,
     caller: partyOf(call.caller),

@@ -30,6 +30,8 @@ export interface ControlCall {
   /** Also when somebody has answered it, and while a patient is called back. */
   readonly isEmergency?: boolean;
   readonly ringingSeatIds?: readonly string[];
+  /** Node to whose service address it came; an older release does not say. */
+  readonly home?: string;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
 }

@@ -134,6 +134,7 @@ const CallView = Type.Object({
   openedWallMs: wallMs('Of the first INVITE'),
   waitingSinceWallMs: orNull(wallMs('The waiting clock; null: it does not wait')),
   position: orNull(Type.Integer({ description: '1 is next in its department; null: in no queue.' })),
+  home: Type.Optional(id('Node to whose service address it came. It moves with that address.')),
   ringingSeatIds: Type.Array(Type.String()),
   isMoved: truth('By a key or a word, which can be taken back.'),
   emergency: nullable(

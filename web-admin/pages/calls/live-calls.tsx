@@ -26,6 +26,7 @@ function CallDrawer({ call, close }: { readonly call: PictureCall; readonly clos
   const party = usePartyText();
   const reason = useReasonText();
   const nowMs = useNow();
+  const place = useLive().picture?.addresses.find(({ home }) => home === call.home);
   const mayAct = hasRole(account, 'dutyManager', 'supervisor', 'callTaker');
   const Acts = call.callback === undefined ? CallActs : CallbackActs;
   const facts = [
@@ -35,6 +36,8 @@ function CallDrawer({ call, close }: { readonly call: PictureCall; readonly clos
     [t('calls.with'), party(call.other)],
     [t('calls.since'), durationText(nowMs - call.openedWallMs)],
     [t('calls.node'), call.node.toUpperCase()],
+    [t('address.address'), place?.address ?? ''],
+    [t('address.generation'), String(place?.generation ?? '')],
     [t('calls.reason'), reason(call)],
   ] as const;
   return (
