@@ -158,7 +158,10 @@ export class RtpengineMedia implements MediaPort {
     const { readCopy, log } = this.#options;
     this.#open.delete(mediaCallId);
     try {
-      await this.#ng.send('delete', { 'call-id': mediaCallId });
+      await this.#ng.send('delete', { 'call-id': mediaCallId }).catch((error: unknown) => {
+        // It has ended it by itself.
+        if (!isOperatingError(error, 'MEDIA_REFUSED')) throw error;
+      });
       return await readCopy(mediaCallId);
     } catch (error) {
       log.debug({ err: error, mediaCallId }, 'the relay has made no copy of the call');
