@@ -203,7 +203,8 @@ export class TestCalls {
     if (peer.kind !== 'trunk' || incoming.sdp === '') return false;
     const { numberPlan } = this.#options.routing();
     const nowMs = this.#options.clock.monotonicMs();
-    for (const notice of this.#notices.values()) {
+    // The newest first: a partner that has died during a test of its own does not say that it is over.
+    for (const notice of [...this.#notices.values()].reverse()) {
       if (notice.untilMs < nowMs) this.#notices.delete(notice.testId);
       else if (isOf(notice, incoming, numberPlan)) {
         // Once: the next one is somebody.

@@ -84,6 +84,8 @@ spec('who hears whom', (it) => {
       const to = { kind: 'seat', seatId: 'colleague' } as const;
       patient.call?.apply({ kind: 'transferAsked', legId: seat.legId, isReferred: true, to });
       const colleague = await lab.ringsAt('colleague');
+      assert.match(colleague.told ?? '', /a=crypto:\d+ AES_CM_128_HMAC_SHA1_80 /);
+      assert.not.match(colleague.told ?? '', /NULL_|F8_|a=fingerprint/, 'nothing that is weak, and no DTLS');
       await lab.clock.sleep(UNTIL_ANEW * 20);
       await colleague.answer();
       await waitFor('she hears him', async () => {

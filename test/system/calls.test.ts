@@ -153,18 +153,18 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
   it('an emergency raised in a talk leaves both talking until an emergency seat has it, or it was none', async (t) => {
     t.defer(calm);
     const { patient, seat } = await talkTo(second);
-    const raise = async (): Promise<string> => {
-      const order = { seat: 'seat-8005', command: 'emergency', numbers: [] };
-      assert.equal(await lab.ask('a', 'commandSeat', order), { outcome: 'emergencyRaised' });
-      return (await phoneCall(first, rings, 'the emergency seat rings')).id;
-    };
-    const rung = await raise();
+    const ringing = async (): Promise<string> =>
+      (await phoneCall(first, rings, 'the emergency seat rings')).id;
+    const order = { seat: 'seat-8005', command: 'emergency', numbers: [] };
+    assert.equal(await lab.ask('a', 'commandSeat', order), { outcome: 'emergencyRaised' });
+    const rung = await ringing();
     await lab.talk(carrier(patient), party(second, seat));
     const [call] = await lab.ask<readonly { callId: string }[]>('a', 'calls');
     await lab.ask('a', 'undoEmergency', { call: call?.callId });
     await lab.until(lab.phones, first.extension, rung, isOver, 'the emergency seat is silent again');
     await lab.talk(carrier(patient), party(second, seat));
-    const id = await raise();
+    assert.is(await lab.dialCode(second, '*99'), 200, 'the hot key, on another line of her phone');
+    const id = await ringing();
     await lab.phones.order({ do: 'answer', call: id });
     await lab.talk(carrier(patient), party(first, id));
     await lab.until(lab.phones, second.extension, seat, isOver, 'who has raised it is free');

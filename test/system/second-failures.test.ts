@@ -106,6 +106,16 @@ spec('what fails after something else has', { deadlineMs: 120_000 }, (it, before
     await box.returnHome();
   });
 
+  it("the nodes miss each other's adverts, then everything of each other", async () => {
+    for (const options of [{ only: 'vrrp' } as const, {}]) {
+      await box.partition('a', 'b', options);
+      await clock.sleep(CUT_MS);
+      await box.heal();
+      await calls.goOn();
+    }
+    await box.returnHome();
+  });
+
   it('both have the address of a on their interface', async () => {
     await box.runIn('b', ['ip', 'address', 'add', `${SERVICE_ADDRESSES.a}/32`, 'dev', NODE_INTERFACE]);
     await calls.goOn();

@@ -13,7 +13,8 @@ spec('a node that dies while call-takers are busy', { deadlineMs: 120_000 }, (it
   let lab: CallLab;
   let patients = 0;
   const phones = new Map<string, Phone>();
-  const ids = { consulted: '', consultation: '', asked: '', transferred: '', outgoing: '' };
+  const ids = { consulted: '', consultation: '', asked: '', transferred: '', outgoing: '', waiting: '' };
+  let holding = { patient: '', seat: '' };
 
   const carrier = (id: string): Party => [lab.trunk, 'carrier', id, CARRIER_HZ];
   const party = (extension: string, id: string): Party => {
@@ -26,18 +27,18 @@ spec('a node that dies while call-takers are busy', { deadlineMs: 120_000 }, (it
     return id;
   }
 
+  function dial(dialled: string): Promise<string> {
+    patients += 1;
+    return lab.trunk.call('carrier', dialled, `${PATIENTS}${String(patients).padStart(2, '0')}`);
+  }
+
   /** A patient for the call-taker who has just logged in there. */
   async function talk(
     extension: string,
     dialled: string,
   ): Promise<{ readonly patient: string; readonly seat: string }> {
     await lab.logIn({ extension, hz: 0 }, `1${extension.slice(1)}`);
-    patients += 1;
-    const patient = await lab.trunk.call(
-      'carrier',
-      dialled,
-      `${PATIENTS}${String(patients).padStart(2, '0')}`,
-    );
+    const patient = await dial(dialled);
     const seat = await answer(extension);
     await lab.talk(carrier(patient), party(extension, seat));
     return { patient, seat };
@@ -46,16 +47,23 @@ spec('a node that dies while call-takers are busy', { deadlineMs: 120_000 }, (it
   before({ deadlineMs: 60_000 }, async (t) => {
     lab = await CallLab.start(t, box);
     await lab.openCarrier();
-    for (const extension of ['8005', '8006', '8007', '8008', '8009', '8010'])
+    for (const extension of ['8001', '8005', '8006', '8007', '8008', '8009', '8010', '8011'])
       phones.set(extension, await lab.plugIn(extension));
   });
 
-  it('has a consultation, a transfer that rings, a call that is written up, one that rings outside', async () => {
+  it('has a consultation, a patient who holds, one who waits, a transfer that rings, a call that is written up, one that rings outside', async () => {
     const { patient, seat } = await talk('8005', MAIN);
     [ids.consulted, ids.asked] = [patient, seat];
     await lab.phones.order({ do: 'hold', call: seat, isHolding: true });
     ids.consultation = await lab.phones.call('8005', '8006');
     await lab.talk(party('8005', ids.consultation), party('8006', await answer('8006')));
+
+    holding = await talk('8011', MAIN);
+    await lab.trunk.order({ do: 'hold', call: holding.patient, isHolding: true });
+    await lab.hears(lab.phones, '8011', holding.seat, 'music');
+    await lab.logIn({ extension: '8001', hz: 0 }, '1001');
+    ids.waiting = await dial(MAIN);
+    await lab.hears(lab.trunk, 'carrier', ids.waiting, 'music');
 
     const noted = await talk('8007', APPOINTMENTS);
     await lab.trunk.order({ do: 'hangUp', call: noted.patient });
@@ -71,6 +79,12 @@ spec('a node that dies while call-takers are busy', { deadlineMs: 120_000 }, (it
     await box.kill('a');
   });
 
+  it('who waits presses the key for emergencies, and a seat for them rings', async () => {
+    await lab.hears(lab.trunk, 'carrier', ids.waiting, 'music');
+    await lab.trunk.order({ do: 'press', call: ids.waiting, keys: '1' });
+    await lab.talk(carrier(ids.waiting), party('8001', await answer('8001')));
+  });
+
   it('both who consult hear each other, and bring the patient together with the colleague', async () => {
     const { id } = await lab.until(
       lab.phones,
@@ -84,6 +98,12 @@ spec('a node that dies while call-takers are busy', { deadlineMs: 120_000 }, (it
     const order = { do: 'refer', call: ids.asked, to: '8006', replaced: ids.consultation } as const;
     assert.is(await lab.phones.order(order), 202);
     await lab.talk(carrier(ids.consulted), party('8006', id));
+  });
+
+  it('who is held by a patient hears music, and him when he is back', async () => {
+    await lab.hears(lab.phones, '8011', holding.seat, 'music');
+    assert.is(await lab.trunk.order({ do: 'hold', call: holding.patient, isHolding: false }), 200);
+    await lab.talk(carrier(holding.patient), party('8011', holding.seat));
   });
 
   it('who was being transferred reaches the colleague', async () => {

@@ -2,6 +2,7 @@
 import { CallLab, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
+import { notYet, waitFor } from '../support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const NUMBER = '+861065129120';
@@ -95,5 +96,23 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
     await lab.phones.order({ do: 'answer', call: id });
     await lab.talk([lab.trunk, 'carrier', patient, 900], [lab.phones, urgent.extension, id, urgent.hz]);
     assert.not.equal((await tested).outcome, 'ok');
+  });
+
+  it('that are under way when their node dies are ended by the partner, ring no seat, and are made there', async () => {
+    // Deaf, so that it lasts.
+    const policy = { kind: 'return', deafness: 'toCaller' } as const;
+    await lab.trunk.order({ do: 'policy', agent: 'carrier', policy });
+    const tested = test('main').catch(() => undefined);
+    const areAll = (progress: string) => async () => {
+      const calls = (await lab.trunk.calls('carrier')).map((call) => call.progress);
+      return (calls.length === 2 && calls.every((one) => one === progress)) || notYet(calls);
+    };
+    await waitFor('it has gone out and come back', areAll('up'));
+    await box.kill('a');
+    assert.is(await tested, undefined, 'it was not over yet');
+    await waitFor('both of its lines are free', areAll('over'));
+    await nothingIsLeft('b');
+    await lab.trunk.order({ do: 'policy', agent: 'carrier', policy: { kind: 'return' } });
+    assert.is((await test('backup', 'b')).outcome, 'ok');
   });
 });

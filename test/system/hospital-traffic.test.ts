@@ -1,0 +1,36 @@
+/** The hospital that `npm start` shows, in a hurry. */
+import { HospitalTraffic } from '../../ops/lab/traffic/hospital-traffic.js';
+import {
+  clock,
+  isEverythingInSync,
+  makeTestBox,
+  SERVICE_ADDRESSES,
+  SITE_NODES,
+} from '../support/box/test-box.js';
+import { assert, spec } from '../support/spec.js';
+import { notYet, waitFor } from '../support/wait.js';
+
+spec('the hospital in the box', { deadlineMs: 120_000 }, (it) => {
+  it('has callers who hear a person, and no call fails', async (t) => {
+    const { box } = makeTestBox({ isAllDay: true });
+    t.defer(() => box.stop());
+    await box.start();
+    await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
+    const traffic = new HospitalTraffic({
+      ...{ box, clock, rng: t.rng, addresses: SERVICE_ADDRESSES, hasGuests: false, say: () => undefined },
+      settings: { callsPerMinute: 60, talkMsMean: 2000, nodes: SITE_NODES },
+    });
+    t.defer(() => traffic.stop());
+    await traffic.start();
+    const { failed } = await waitFor(
+      'calls have been answered and have ended',
+      () => {
+        const report = traffic.report();
+        const isEnough = report.waitsMs.length >= 3 && report.ended >= 3;
+        return isEnough ? report : notYet(report);
+      },
+      { deadlineMs: 60_000, intervalMs: 500 },
+    );
+    assert.is(failed, 0);
+  });
+});
