@@ -88,6 +88,11 @@ export interface RunningCallOptions {
 const MUSIC_TIMES = 1000;
 /** The queue has offered a seat by then, also one of the partner's. */
 const OFFERED_MS = 50;
+/**
+ * A relay that hangs refuses at once. Without a pause whoever waits would be offered to every seat of both nodes within
+ * milliseconds, which overloads the partner too (measured: 1645 offers in eight outages of 2 s).
+ */
+const NEXT_SEAT_MS = 500;
 /** No person answers sooner. */
 const GREETING_AFTER_MS = 300;
 /** An INVITE of ours that crosses one of theirs is refused (RFC 3261 14.2). */
@@ -567,6 +572,8 @@ export class RunningCall {
         this.apply({ kind: 'callerAnswerFailed', status: 488 });
       else if (!this.#canPass(error, profile)) {
         this.#sendElsewhere(error);
+        const isQueued = this.#state.place !== undefined && !isUrgent(this.#state);
+        if (isQueued && isRelayIll(error)) await this.#options.clock.sleep(NEXT_SEAT_MS);
         this.apply({ kind: 'legFailed', legId, status: statusOf(error) });
       } else if (ringing[legId] !== undefined) {
         this.#passed.add(legId);

@@ -575,6 +575,16 @@ spec('a call at work', (it) => {
     assert.is(said, 'offer c-1 rtp, re-INVITE, join c-1, 200, close');
   });
 
+  it('is not offered to one seat after the other at once while the relay hangs', async () => {
+    const bench = new Bench();
+    await bench.do(queued, 1000);
+    bench.isRelayIll = true;
+    await bench.do(offered, 400);
+    assert.equal(Object.keys(bench.call.state.ringing), ['c-1']);
+    await bench.clock.advance(200);
+    assert.equal(bench.call.state.ringing, {});
+  });
+
   for (const isAnswered of [false, true])
     it(`gives new media to a caller whom ${isAnswered ? 'an answer' : 'an offer'} has put at another port of a relay that forgot him`, async () => {
       const bench = new Bench();
