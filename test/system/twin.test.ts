@@ -50,9 +50,11 @@ spec('a second machine that is set up as node a', { deadlineMs: 90_000 }, (it, b
       { deadlineMs: 30_000 },
     );
     assert.match(detail, /10\.77\.0\.1;/);
-    assert.ok(
-      said.some((sentence) => REASON.test(sentence)),
-      said.join('\n'),
+    // The status reads the verdict; the log has it only when the check has asked once more who serves, and has ended.
+    await waitFor(
+      'its log has the reason',
+      () => said.find((sentence) => REASON.test(sentence)) ?? notYet(said),
+      { deadlineMs: 15_000 },
     );
   });
 
