@@ -266,7 +266,7 @@ export class CallControl implements SignallingListener, CallHouse {
     log,
   }: CallControlOptions): SeatBook {
     return new SeatBook({
-      ...{ telephony, node, clock, log, partner: partner?.id },
+      ...{ telephony, node, clock, log, partner: partner?.id, isStandby: this.#options.isStandby },
       isPartnerThere: () => this.partner.isUp,
       isOurCall: (callId) => this.#calls.has(callId),
       listener: {

@@ -61,6 +61,8 @@ export interface SeatBookOptions {
   readonly node: string;
   /** Undefined: this node dispatches all seats. */
   readonly partner: string | undefined;
+  /** At the DR site: it dispatches the seats of the hospital, too, for callers who reach nobody else (continuity rule 19e). */
+  readonly isStandby: boolean;
   readonly isPartnerThere: () => boolean;
   /** The call is one of this node's. */
   readonly isOurCall: (callId: string) => boolean;
@@ -142,7 +144,7 @@ export class SeatBook {
         seat.id,
         {
           ...{ seat, bindings: [], partnerBindings: [], toWriteUp: undefined },
-          home: homeOfSeat(seat, this.nodes),
+          home: this.#homeOf(seat),
           state: openSeat(seat.id, clock.wallMs()),
           calls: new Set<string>(),
           partnerCalls: new Set<string>(),
@@ -566,6 +568,11 @@ export class SeatBook {
       (other) => other.state.callTakerId !== callTakerId || other.state.sinceWallMs <= state.sinceWallMs,
     );
     if (isOlder) this.#leaveOtherSeats(entry, callTakerId);
+  }
+
+  #homeOf(seat: TelephonySeat): string {
+    const isOfHospital = this.#options.isStandby && !this.nodes.includes(seat.dispatchNode ?? '');
+    return homeOfSeat(isOfHospital ? { extension: seat.extension } : seat, this.nodes);
   }
 
   #isOurs({ home }: SeatEntry): boolean {

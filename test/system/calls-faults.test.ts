@@ -449,7 +449,14 @@ spec('calls while something is ill', { deadlineMs: 90_000 }, (it, before) => {
     await lab.trunk.order({ do: 'answer', call: outside.id });
     await lab.talk([lab.trunk, 'carrier-d', urgent, CARRIER_HZ], carrier(outside.id));
     await lab.trunk.order({ do: 'hangUp', call: urgent });
-    await lab.plugIn('8003', { server });
+    // A seat that node a dispatches in the hospital.
+    const seat = await lab.plugIn('8003', { server });
+    await lab.logIn(seat, '1003');
+    const next = await call(EMERGENCY);
+    const { id } = await lab.until(lab.phones, '8003', undefined, rings, 'who has logged in there is rung');
+    await lab.phones.order({ do: 'answer', call: id });
+    await lab.talk([lab.trunk, 'carrier-d', next, CARRIER_HZ], party(seat, id));
+    await lab.trunk.order({ do: 'hangUp', call: next });
     await lab.phones.order({ do: 'close', agent: '8003' });
   });
 

@@ -233,17 +233,29 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly PictureCa
   });
 }
 
+type SeatLists = readonly (readonly [node: string, seats: readonly ControlSeat[]])[];
+
+/** The DR site has all seats for its own, for callers who reach nobody else: of the hospital's it is believed only when that is dark. */
+function withoutStandIns(lists: SeatLists, site: SiteDocument): SeatLists {
+  const inHouse = new Set(site.nodes.filter(({ place }) => place === 'site').map(({ id }) => id));
+  const ofHouse = new Set(
+    lists
+      .flatMap(([node, seats]) => (inHouse.has(node) ? seats : []))
+      .flatMap(({ seatId, dispatchNode = '' }) => (inHouse.has(dispatchNode) ? seatId : [])),
+  );
+  return lists.map(([node, seats]) => [
+    node,
+    inHouse.has(node) ? seats : seats.filter(({ seatId }) => !ofHouse.has(seatId)),
+  ]);
+}
+
 /** Both nodes know of every phone: the word of the one that dispatches the seat counts, as long as it is there. */
-function mergeSeats(
-  lists: readonly (readonly [node: string, seats: readonly ControlSeat[]])[],
-  { seatsBefore, nowWallMs }: PictureInput,
-): PictureSeat[] {
+function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: PictureInput): PictureSeat[] {
   const awaySince = new Map(seatsBefore.map((seat) => [seat.seatId, seat.awaySinceWallMs]));
   const merged = new Map<string, PictureSeat>();
-  for (const [node, seats] of lists)
+  for (const [node, seats] of withoutStandIns(lists, site))
     for (const { seatId, extension, callTakerId, reason, ...seat } of seats) {
-      const before = merged.get(seatId);
-      if (before !== undefined && seat.dispatchNode !== node) continue;
+      if (merged.has(seatId) && seat.dispatchNode !== node) continue;
       const { state, departmentIds, takesEmergencies, isReachable, dispatchNode } = seat;
       merged.set(seatId, {
         ...{ seatId, extension, state, departmentIds, takesEmergencies, isReachable },

@@ -1,7 +1,7 @@
 import { openSeat } from '../../../appliance/call/call-taker-state.js';
 import type { PartnerMessage } from '../../../appliance/partner-messages.js';
 import { readSeat } from '../../../appliance/read-facts.js';
-import { SeatBook, type KeptSeat } from '../../../appliance/seat-book.js';
+import { SeatBook, type KeptSeat, type SeatBookOptions } from '../../../appliance/seat-book.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
@@ -17,19 +17,21 @@ const OTHER_SEAT = 'seat-8008';
 const SEAT_OF_A = 'seat-8005';
 
 /** The seats of node b, which has just started. */
-function openBook(noted: string[] = [], log = openLog({ name: 'test', level: 'silent' })) {
+function openBook(
+  noted: string[] = [],
+  log = openLog({ name: 'test', level: 'silent' }),
+  place: Pick<SeatBookOptions, 'node' | 'partner' | 'isStandby'> = {
+    node: 'b',
+    partner: 'a',
+    isStandby: false,
+  },
+) {
   const clock = new FakeClock();
   const doubted: string[] = [];
   const kept = new Map<string, KeptSeat>();
   const told: PartnerMessage[] = [];
   const book = new SeatBook({
-    ...{
-      telephony,
-      node: 'b',
-      partner: 'a',
-      clock,
-      log,
-    },
+    ...{ ...place, telephony, clock, log },
     isPartnerThere: () => true,
     isOurCall: () => false,
     listener: {
@@ -49,6 +51,21 @@ function openBook(noted: string[] = [], log = openLog({ name: 'test', level: 'si
   } as const;
   return { book, kept, told, ready, doubted };
 }
+
+spec('seats at the DR site', (it) => {
+  it('are all its own, also those that name a node of the hospital: who logs in there is rung from there', async () => {
+    const { book } = openBook([], undefined, { node: 'd', partner: undefined, isStandby: true });
+    const login = { kind: 'login', callTakerId: '1006', pin: examplePin('1006') } as const;
+    assert.is(await book.command(SEAT, login), 'loginOk');
+    assert.ok(book.areAllOurs);
+  });
+
+  it('are shared out when it has two nodes', () => {
+    const d = openBook([], undefined, { node: 'd', partner: 'e', isStandby: true }).book;
+    const e = openBook([], undefined, { node: 'e', partner: 'd', isStandby: true }).book;
+    for (const { id } of telephony.seats) assert.is(d.dispatches(id), !e.dispatches(id), id);
+  });
+});
 
 spec('seats of a node that has come back', (it) => {
   it('are kept as the partner tells them, for whoever goes on after this node', () => {

@@ -539,6 +539,17 @@ spec('the picture of the site', (it) => {
     assert.is(queues[0]?.seatsReady, 1);
   });
 
+  it('believes the DR site, which has all seats for its own, only when the hospital is dark', () => {
+    const seat = { seatId: 's', extension: '8001', departmentIds: ['reception'], takesEmergencies: false };
+    const at = (node: string, callTakerId: string): NodeSnapshot => {
+      const seats = [{ ...seat, state: 'ready', isReachable: true, dispatchNode: node, callTakerId }];
+      return snapshot(node, { control: control({ seats }) });
+    };
+    const whoIsThere = (...silent: readonly string[]): unknown =>
+      picture([at('a', '1001'), at('d', '1002')], silent).seats.map(({ callTakerId }) => callTakerId);
+    assert.equal([whoIsThere(), whoIsThere('a')], [['1001'], ['1002']]);
+  });
+
   it('says what one node alone carries: the narrowest of machine, media ports and trunk lines', () => {
     const capacityOf = (trunkLines: number, callsMax: number): readonly unknown[] => {
       const site = { ...SITE, media: { ...SITE.media, callsMax } };
