@@ -966,8 +966,11 @@ export class RunningCall {
     try {
       await renewKeys();
     } catch (error) {
-      if (!isForNow(error) || triesLeft === 0) throw error;
-      this.#options.clock.schedule(AGAIN_MS, () => void this.rekey(freshId, triesLeft - 1));
+      if (!(isForNow(error) || isRelayIll(error)) || triesLeft === 0) throw error;
+      const { clock, house } = this.#options;
+      // What a relay that hung has made of the order is not known.
+      const nextId = isRelayIll(error) ? house.newMediaCallId(this.#state.callId) : freshId;
+      clock.schedule(AGAIN_MS, () => void this.rekey(nextId, triesLeft - 1));
     } finally {
       // Who has hung up meanwhile has closed the one that the call had then.
       const unused = this.#state.mediaCallId === freshId ? mediaCallId : freshId;
@@ -988,8 +991,8 @@ export class RunningCall {
 
   async #rekeyOne(freshId: string, srtp: Leg, rtp: Leg): Promise<void> {
     const { media, signalling } = this.#options;
-    const plain = { ...this.#mediaLeg(rtp.legId), mediaCallId: freshId };
-    const sealed = { ...this.#mediaLeg(srtp.legId), mediaCallId: freshId };
+    const plain = { ...this.#freshLeg(rtp, freshId), isUntold: true };
+    const sealed = this.#freshLeg(srtp, freshId);
     const offer = await this.#inOrder(() => media.offerFrom(plain, rtp.sdp, srtp.legId, 'srtp'));
     const sdp = await signalling.renegotiate(srtp.legId, offer);
     const answer = await this.#inOrder(() => media.joinTo(plain, rtp.sdp, sealed, sdp, undefined));
@@ -1000,7 +1003,7 @@ export class RunningCall {
   /** The caller first, as one who is alone: the other is offered what he answers. His own side stays as it is then (measured). */
   async #rekeyBoth(freshId: string, caller: Leg, other: Leg): Promise<void> {
     const { media, signalling } = this.#options;
-    const own = { ...this.#mediaLeg(caller.legId), mediaCallId: freshId };
+    const own = this.#freshLeg(caller, freshId);
     const first = await this.#inOrder(() => media.offerAlone(own, 'srtp'));
     const sdp = await signalling.renegotiate(caller.legId, first);
     await this.#inOrder(() => media.answerAlone(own, sdp));
@@ -1053,6 +1056,11 @@ export class RunningCall {
   #mediaLeg(legId: string): MediaLeg {
     const { mediaCallId, home } = this.#state;
     return { mediaCallId, legTag: legId, home, isEmergency: isUrgent(this.#state) };
+  }
+
+  /** Who talks and hears nothing goes before music: after a death a hundred orders wait for the relay (ADR 42). */
+  #freshLeg({ legId }: Leg, freshId: string): MediaLeg {
+    return { ...this.#mediaLeg(legId), mediaCallId: freshId, isReplacement: true };
   }
 
   #otherLegs(legId: string): readonly MediaLeg[] {

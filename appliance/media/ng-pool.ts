@@ -16,6 +16,10 @@ const PING_EVERY_MS = 250;
 /** One that is well answers in a millisecond. */
 const PING_MS_MAX = 300;
 
+/** Who goes first while the relay is busy, the last one here. A `check` that had to wait would make a relay that is well look hung. */
+const RANKS = ['ordinary', 'silentTalk', 'emergency', 'check'] as const;
+export type Rank = (typeof RANKS)[number];
+
 type Command = Parameters<NgConnection['send']>[0];
 
 function noAnswer(command: Command): Error {
@@ -27,6 +31,8 @@ export class NgPool {
   readonly #turns: Turns<NgConnection>;
   /** Monotonic ms at which each order was given that has no answer yet; oldest first. */
   readonly #givenAtMs = new Set<{ readonly atMs: number }>();
+  /** Tell whoever waits for an answer that none will come. */
+  readonly #askers = new Set<() => void>();
   #slowestMs = 0;
   readonly #options: NgConnectionOptions;
   #isHung = false;
@@ -68,15 +74,24 @@ export class NgPool {
     for (const one of this.#connections) one.close();
   }
 
-  /** @param isUrgent before all that is not; @throws as `NgConnection.send`; at once while it hangs */
-  async send(command: Command, options: object, isUrgent = false): Promise<NgAnswer> {
+  /** @throws as `NgConnection.send`; at once when it is known to hang */
+  async send(command: Command, options: object, rank: Rank = 'ordinary'): Promise<NgAnswer> {
     await this.#verdict;
     if (this.#isHung) throw noAnswer(command);
+    let giveUp = (): void => undefined;
     try {
-      return await this.#send(command, options, isUrgent);
+      return await new Promise((resolve, reject) => {
+        giveUp = () => {
+          reject(noAnswer(command));
+        };
+        this.#askers.add(giveUp);
+        this.#send(command, options, rank, () => this.#askers.has(giveUp)).then(resolve, reject);
+      });
     } catch (error) {
       if (isOperatingError(error, 'MEDIA_NO_ANSWER')) void this.#check();
       throw error;
+    } finally {
+      this.#askers.delete(giveUp);
     }
   }
 
@@ -89,14 +104,14 @@ export class NgPool {
     return slownessMs;
   }
 
-  async #send(command: Command, options: object, isUrgent: boolean): Promise<NgAnswer> {
+  async #send(command: Command, options: object, rank: Rank, isWanted = () => true): Promise<NgAnswer> {
     const { clock } = this.#options;
     const order = { atMs: clock.monotonicMs() };
     this.#givenAtMs.add(order);
-    const connection = await this.#turns.take(isUrgent, (one) => one.isOpen);
+    const connection = await this.#turns.take(RANKS.indexOf(rank), (one) => one.isOpen);
     try {
-      // It was found to hang while this one waited for its turn.
-      if (this.#isHung && command !== 'ping') throw noAnswer(command);
+      // It was found to hang while this one waited for its turn: its call has gone on without it.
+      if (!isWanted()) throw noAnswer(command);
       return await connection.send(command, options);
     } finally {
       this.#turns.give(connection);
@@ -119,7 +134,7 @@ export class NgPool {
     });
     while (!this.#isClosed) {
       try {
-        await this.#send('ping', {}, true);
+        await this.#send('ping', {}, 'check');
         break;
       } catch {
         this.#setHung(true);
@@ -138,5 +153,7 @@ export class NgPool {
     const { log } = this.#options;
     if (isHung) log.error({}, 'rtpengine does not answer: new calls go elsewhere, emergencies without it');
     else log.info({}, 'rtpengine answers again');
+    // An emergency whose offer had just got a connection would wait for one more deadline.
+    if (isHung) for (const giveUp of this.#askers) giveUp();
   }
 }

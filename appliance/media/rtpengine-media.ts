@@ -19,7 +19,7 @@ import type {
 import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
-import { NgPool } from './ng-pool.js';
+import { NgPool, type Rank } from './ng-pool.js';
 import { readStatistics } from './read-statistics.js';
 import { readSessions, type RelaySessions } from './relay-sessions.js';
 import {
@@ -79,6 +79,11 @@ const LIST_MAX = 20_000;
 
 function securityOf(profile: MediaProfile): object {
   return profile === 'srtp' ? { DTLS: 'off', SDES } : {};
+}
+
+function rankOf({ isEmergency, isReplacement }: MediaLeg): Rank {
+  if (isEmergency === true) return 'emergency';
+  return isReplacement === true ? 'silentTalk' : 'ordinary';
 }
 
 function sdpOf(answer: NgAnswer): string {
@@ -191,7 +196,7 @@ export class RtpengineMedia implements MediaPort {
   }
 
   async openAlone(leg: MediaLeg, sdp: string): Promise<string> {
-    const { mediaCallId, legTag, isEmergency } = leg;
+    const { mediaCallId, legTag } = leg;
     const own = asTalk(withOneCodec(sdp));
     // One for each codec: nobody who has offered, or has come back with the relay, agrees on another than he had (measured).
     const nobody = `${NOBODY}-${codecOf(own) ?? ''}`;
@@ -202,13 +207,13 @@ export class RtpengineMedia implements MediaPort {
       // Keys that a carrier sends as tones are heard, too; who has telephone events is not translated for it (measured).
       codec: { transcode: ['telephone-event'] },
     };
-    const answered = answerOfNobody(await this.#offer(mediaCallId, toRtp, isEmergency));
-    const answer = await this.#ng.send('answer', { ...call, 'to-tag': nobody, sdp: answered }, isEmergency);
+    const answered = answerOfNobody(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
+    const answer = await this.#ng.send('answer', { ...call, 'to-tag': nobody, sdp: answered }, rankOf(leg));
     return completeAnswer(sdpOf(answer), sdp);
   }
 
   async offerAlone(leg: MediaLeg, profile: MediaProfile): Promise<string> {
-    const { mediaCallId, legTag, isEmergency } = leg;
+    const { mediaCallId, legTag } = leg;
     const offer = {
       ...COMMON,
       ...this.#placeOf(leg),
@@ -217,13 +222,14 @@ export class RtpengineMedia implements MediaPort {
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: TRANSCODED },
     };
-    return this.#offer(mediaCallId, offer, isEmergency);
+    return this.#offer(mediaCallId, offer, rankOf(leg));
   }
 
-  async answerAlone({ mediaCallId, legTag, isEmergency }: MediaLeg, sdp: string): Promise<void> {
+  async answerAlone(leg: MediaLeg, sdp: string): Promise<void> {
+    const { mediaCallId, legTag } = leg;
     const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': NOBODY };
     const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: asTalk(sdp) };
-    await this.#ng.send('answer', answer, isEmergency);
+    await this.#ng.send('answer', answer, rankOf(leg));
   }
 
   /** As `offerFrom`, between two parties on this machine: it needs no service address. */
@@ -236,7 +242,7 @@ export class RtpengineMedia implements MediaPort {
   }
 
   async offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string> {
-    const { mediaCallId, legTag, isEmergency } = leg;
+    const { mediaCallId, legTag } = leg;
     const own = asTalk(withOneCodec(sdp));
     const offer = {
       ...COMMON,
@@ -246,7 +252,7 @@ export class RtpengineMedia implements MediaPort {
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: TRANSCODED },
     };
-    return this.#offer(mediaCallId, offer, isEmergency);
+    return this.#offer(mediaCallId, offer, rankOf(leg));
   }
 
   async joinTo(
@@ -256,16 +262,16 @@ export class RtpengineMedia implements MediaPort {
     sdp: string,
     former: MediaLeg | undefined,
   ): Promise<string> {
-    const { mediaCallId, legTag, isEmergency } = leg;
+    const { mediaCallId, legTag } = leg;
     const answered = {
       ...{ ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag },
       ...{ 'to-tag': other.legTag, 'via-branch': other.legTag, sdp: asTalk(sdp) },
     };
     // The relay counts the packets of who waits for whoever encrypts from the offer on, who counts from his answer on. With another
     // address it begins anew (docs/media-relay.md, trap N).
-    if (profileOf(sdp) === 'srtp')
-      await this.#ng.send('answer', { ...answered, sdp: fromDiscardPort(answered.sdp) }, isEmergency);
-    const answer = await this.#ng.send('answer', answered, isEmergency);
+    if (profileOf(sdp) === 'srtp' && leg.isUntold !== true)
+      await this.#ng.send('answer', { ...answered, sdp: fromDiscardPort(answered.sdp) }, rankOf(leg));
+    const answer = await this.#ng.send('answer', answered, rankOf(leg));
     if (former !== undefined) await this.#block([former]);
     return completeAnswer(sdpOf(answer), offered);
   }
@@ -335,11 +341,11 @@ export class RtpengineMedia implements MediaPort {
   }
 
   /** The first offer of a call opens it there. */
-  async #offer(mediaCallId: string, offer: object, isEmergency?: boolean): Promise<string> {
+  async #offer(mediaCallId: string, offer: object, rank?: Rank): Promise<string> {
     if (!this.#open.has(mediaCallId)) this.#opening.add(mediaCallId);
     this.#open.add(mediaCallId);
     try {
-      return sdpOf(await this.#ng.send('offer', offer, isEmergency));
+      return sdpOf(await this.#ng.send('offer', offer, rank));
     } finally {
       this.#opening.delete(mediaCallId);
     }

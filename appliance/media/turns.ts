@@ -1,7 +1,7 @@
-/** Who of many may use one of a few things next: first who is urgent, then who came first. */
+/** Who of many may use one of a few things next: by rank, and of the same rank who came first. */
 
 interface Waiting<T> {
-  readonly isUrgent: boolean;
+  readonly rank: number;
   readonly use: (one: T) => void;
 }
 
@@ -13,15 +13,20 @@ export class Turns<T> {
     this.#idle = [...all];
   }
 
-  /** @param isBetter of those that nobody uses, one of these if there is any @returns to be given back */
-  async take(isUrgent: boolean, isBetter: (one: T) => boolean): Promise<T> {
+  /**
+   * @param rank the higher, the sooner
+   * @param isBetter of those that nobody uses, one of these if there is any
+   * @returns to be given back
+   */
+  async take(rank: number, isBetter: (one: T) => boolean): Promise<T> {
     const [taken] = this.#idle.splice(Math.max(0, this.#idle.findIndex(isBetter)), 1);
-    return taken ?? new Promise((use) => this.#waiting.push({ isUrgent, use }));
+    if (taken !== undefined) return taken;
+    const place = this.#waiting.findLastIndex((other) => other.rank >= rank) + 1;
+    return new Promise((use) => this.#waiting.splice(place, 0, { rank, use }));
   }
 
   give(one: T): void {
-    const urgent = this.#waiting.findIndex(({ isUrgent }) => isUrgent);
-    const [next] = this.#waiting.splice(Math.max(0, urgent), 1);
+    const next = this.#waiting.shift();
     if (next === undefined) this.#idle.push(one);
     else next.use(one);
   }

@@ -65,6 +65,11 @@ export class OwnRelay {
     await once(child, 'exit');
   }
 
+  /** It stays connected, and says nothing. */
+  standStill(isStill: boolean): void {
+    this.#program?.child.kill(isStill ? 'SIGSTOP' : 'SIGCONT');
+  }
+
   async restart(): Promise<void> {
     await this.kill();
     this.#start();

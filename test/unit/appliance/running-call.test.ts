@@ -130,9 +130,9 @@ class Bench {
         return relay('offer alone');
       },
       answerAlone: () => relay('answer alone').then(() => undefined),
-      offerFrom: ({ home, isEmergency }, _sdp, branch, profile) => {
+      offerFrom: ({ home, isEmergency, isReplacement }, _sdp, branch, profile) => {
         this.homes.add(home);
-        this.urgent.push(isEmergency);
+        this.urgent.push(isReplacement ?? isEmergency);
         return this.isForeign
           ? Promise.reject(mediaErrors.MEDIA_NO_CODEC({ offered: 'g729' }))
           : relay(`offer ${branch} ${profile}`);
@@ -514,6 +514,17 @@ spec('a call at work', (it) => {
     await bench.call.rekey('fresh');
     assert.is(bench.said.join(', '), 'offer c-1 srtp, re-INVITE, join c-1, re-INVITE, close');
     assert.is(bench.call.state.mediaCallId, 'fresh');
+    assert.equal(bench.urgent, [false, true], 'the relay is asked for them before what others have ordered');
+  });
+
+  it('gives fresh keys later when the relay does not answer', async () => {
+    const bench = await talkSealed();
+    bench.isRelayIll = true;
+    await bench.call.rekey('fresh');
+    assert.is(bench.call.state.mediaCallId, 'm');
+    bench.isRelayIll = false;
+    await bench.clock.advance(2000);
+    assert.not.ok(['m', 'fresh'].includes(bench.call.state.mediaCallId));
   });
 
   it('gives fresh keys to both when the relay has one of its own with each', async () => {
