@@ -6,6 +6,7 @@
 import type { Box } from '../../ops/lab/box.js';
 import type { CallReport } from '../../ops/lab/ua/ua-call.js';
 import { withBenchBox } from '../support/box/bench-box.js';
+import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '../support/box/hearing.js';
 import { clock, isEverythingInSync, SITE_NODES } from '../support/box/test-box.js';
 import { ownedBy, sendsAll, Ward, type Scene, type Waiting } from '../support/box/ward.js';
 import { inGroups } from '../support/sip/in-groups.js';
@@ -70,7 +71,7 @@ export const metrics: Metrics = {
   },
   failedOperations: {
     unit: 'operations',
-    help: 'of two on each call that goes on, all pairs in rotation',
+    help: 'of two on each call that goes on, all pairs in rotation: refused, or the wrong thing is heard after it',
   },
   dyingMs: {
     unit: 'ms',
@@ -103,8 +104,8 @@ const AT_ONCE = 10;
 type Death = 'power' | 'cable' | 'frozen';
 const DEATHS: readonly Death[] = ['power', 'cable', 'frozen'];
 
-function hears(call: CallReport | undefined): boolean {
-  return call?.progress === 'up' && call.audio.heard.length > 2;
+function isUpWith(call: CallReport | undefined, sound: Sound): boolean {
+  return call?.progress === 'up' && hears(call, sound);
 }
 
 /** By pairs: how many more are in the same order than not, of all. */
@@ -261,12 +262,13 @@ class TakeoverBench {
     const lost = (numbers: readonly string[], isKept: (number: string) => boolean): number =>
       ownedBy('a', numbers).filter((number) => !isKept(number)).length;
     const isHeard = (one: string): boolean =>
-      one === '' || (hears(after.patients.get(one)) && hears(after.seats.get(one)));
+      one === '' ||
+      (isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ));
     add('lostEstablished', lost(scene.talking, isHeard));
     for (const one of ownedBy('a', scene.talking)) if (!isHeard(one)) this.#tell('silent', one, after);
     add(
       'lostHeld',
-      lost(scene.held, (one) => hears(after.patients.get(one))),
+      lost(scene.held, (one) => isUpWith(after.patients.get(one), 'music')),
     );
     add(
       'lostRinging',

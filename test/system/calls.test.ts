@@ -1,4 +1,5 @@
 /** Calls as patients and call-takers have them: every party sends a tone of its own, and is asked whom it hears. */
+import { readFile } from 'node:fs/promises';
 import { examplePassword } from '../../firmware-config/defaults/example-telephony.js';
 import type { CallReport } from '../../ops/lab/ua/ua-call.js';
 import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
@@ -448,6 +449,9 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
       const foreign = await lab.trunk.call('foreign', dialled, PATIENT);
       assert.is((await lab.until(lab.trunk, 'foreign', foreign, isOver, 'it is refused')).status, 488);
     }
+    await waitFor('the log says what was offered', async () =>
+      /MEDIA_NO_CODEC.*g729/i.test(await readFile(`${box.stateFolder}/a/log/calls.log`, 'utf8')),
+    );
   });
 
   it('every call of this file has exactly one record, closed, with its steps', async () => {

@@ -3,29 +3,37 @@ import type { CallDocuments } from '../../../firmware-config/render/render-node.
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
+import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
 import { waitFor } from '../wait.js';
-import { largeSeats, PASSWORD, PIN } from './large-hospital.js';
+import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES, SITE_NODES } from './test-box.js';
 
 const PHONE_ADDRESSES = 16;
 
-/** A phone at each seat that answers at once and sends nothing, and a call-taker who is logged in. */
+/** A phone that answers at once and sends nothing, unless `more` says otherwise, and a call-taker who is logged in. */
+export async function staffSeat(
+  phones: UaFarm,
+  { extension, node, callTaker }: LargeSeat,
+  more: Partial<AgentOrder> = {},
+): Promise<void> {
+  await phones.open({
+    ...{ agent: extension, password: PASSWORD, rtpEvery: 0, policy: { kind: 'answer', afterMs: 0 } },
+    address: `10.77.0.${String(100 + (Number(extension) % PHONE_ADDRESSES))}`,
+    server: { address: SERVICE_ADDRESSES[node], port: 5060 },
+    ...more,
+  });
+  const status = await phones.register(extension, 3600);
+  if (status !== 200) throw new Error(`${extension} cannot register: ${String(status)}`);
+  const id = await phones.call(extension, `*11*${callTaker}*${PIN}#`);
+  await waitFor(`${callTaker} is logged in`, async () => {
+    const { progress } = await phones.report(id);
+    return progress === 'up' || progress === 'over';
+  });
+  await phones.order({ do: 'hangUp', call: id });
+}
+
 export async function staffSeats(phones: UaFarm, seats: number): Promise<void> {
-  for (const [index, { extension, node, callTaker }] of largeSeats(seats).entries()) {
-    await phones.open({
-      ...{ agent: extension, password: PASSWORD, rtpEvery: 0, policy: { kind: 'answer', afterMs: 0 } },
-      address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}`,
-      server: { address: SERVICE_ADDRESSES[node], port: 5060 },
-    });
-    const status = await phones.register(extension, 3600);
-    if (status !== 200) throw new Error(`${extension} cannot register: ${String(status)}`);
-    const id = await phones.call(extension, `*11*${callTaker}*${PIN}#`);
-    await waitFor(`${callTaker} is logged in`, async () => {
-      const { progress } = await phones.report(id);
-      return progress === 'up' || progress === 'over';
-    });
-    await phones.order({ do: 'hangUp', call: id });
-  }
+  for (const seat of largeSeats(seats)) await staffSeat(phones, seat);
 }
 
 /** `carrier-a` and `carrier-b`, each of which calls one service address and sends nothing. */

@@ -7,10 +7,12 @@ import { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
 import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
+import { CARRIER_HZ, type Sound, untilHeard } from './hearing.js';
 import { findClosedRecords, queryStore, type Rows } from './store-query.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from './test-box.js';
 
-export const CARRIER_HZ = 900;
+export { CARRIER_HZ };
+
 export interface Phone {
   /** Also the name of its agent, and its number. */
   readonly extension: string;
@@ -129,21 +131,8 @@ export class CallLab {
   }
 
   /** The party hears this tone now, and nothing else for half a second. */
-  async hears(farm: UaFarm, agent: string, id: string, hz: number | 'music' | 'nothing'): Promise<void> {
-    await farm.order({ do: 'reset', call: id });
-    await this.until(
-      farm,
-      agent,
-      id,
-      ({ audio }) => {
-        const last = audio.heard.slice(-3).map((one) => one.hz);
-        if (hz === 'nothing') return audio.heard.length === 0;
-        const isRight = (one: number): boolean =>
-          hz === 'music' ? one !== 0 && one < CARRIER_HZ : one === hz;
-        return last.length === 3 && last.every(isRight);
-      },
-      `${agent} hears ${String(hz)}`,
-    );
+  hears(farm: UaFarm, agent: string, id: string, sound: Sound): Promise<void> {
+    return untilHeard(farm, id, sound, agent);
   }
 
   /** What call control of a node answers. */

@@ -8,6 +8,7 @@ import type { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
 import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';
+import { CARRIER_HZ, SEAT_HZ, untilHeard } from './hearing.js';
 import { largeHospital, largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES, SITE_NODES, type SiteNodeId } from './test-box.js';
 
@@ -50,6 +51,8 @@ const SETTLE_MS = 4000;
 const DIAL_EVERY_MS = 60;
 /** An extension that there is not. */
 const NOBODY = '7999';
+/** It makes no emergency. */
+const KEY = '5';
 /** After which there is still a call. */
 const GOING_ON = ['reinvite', 'hold', 'resume', 'dtmf', 'blindTransfer', 'attendedTransfer'] as const;
 const OPERATIONS = [...GOING_ON, 'byeBySeat', 'byeByPatient'] as const;
@@ -76,6 +79,7 @@ function kindOf(index: number, node: SiteNodeId): Partial<AgentOrder> {
     server: { address: SERVICE_ADDRESSES[node], port },
     // As phones are set up here (docs/telephony.md): registered at both.
     backup: { address: SERVICE_ADDRESSES[node === 'a' ? 'b' : 'a'], port },
+    hz: SEAT_HZ,
     rtpEvery: sendsAll(index) ? 1 : SPARSE,
     firstSequence: FIRST_SEQUENCE,
     isSecure: index % 3 === 1,
@@ -146,6 +150,7 @@ export class Ward {
           address: '10.77.0.20',
           port: 5060 + index * 10,
           codecs: ['PCMA'],
+          hz: CARRIER_HZ,
           firstSequence: FIRST_SEQUENCE,
         },
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
@@ -155,6 +160,7 @@ export class Ward {
         agent: this.#colleague.extension,
         password: PASSWORD,
         address: '10.77.0.115',
+        hz: SEAT_HZ,
       },
       server: { address: SERVICE_ADDRESSES.b, port: 5060 },
       policy: { kind: 'answer', afterMs: 0 },
@@ -330,14 +336,17 @@ export class Ward {
     );
   }
 
-  /** Two of the operations on one talk. @throws which has failed, and how */
+  /** Two of the operations on one talk, and who hears what after each. @throws which has failed, and how */
   async operate(number: string, pair: number): Promise<void> {
     const first = GOING_ON[Math.floor(pair / OPERATIONS.length) % GOING_ON.length];
     const second = OPERATIONS[pair % OPERATIONS.length];
+    let isHeld = false;
     for (const operation of [first, second]) {
       if (operation === undefined) continue;
       try {
-        await this.#do(operation, number);
+        await this.#do(operation, number, isHeld);
+        isHeld = operation === 'hold' || (isHeld && (operation === 'reinvite' || operation === 'dtmf'));
+        if (GOING_ON.some((one) => one === operation)) await this.#listen(number, isHeld);
       } catch (error) {
         const text = error instanceof Error ? error.message : String(error);
         throw new Error(
@@ -347,12 +356,27 @@ export class Ward {
     }
   }
 
-  async #do(operation: Operation, number: string): Promise<void> {
+  /** @throws when the call is not up at both ends */
+  async #partiesOf(number: string): Promise<{ readonly patient: CallReport; readonly seat: CallReport }> {
     const patient = (await this.patients()).get(number);
     const brought = this.#brought.get(number);
     const seat =
       brought === undefined ? (await this.seats()).get(number) : await this.#phones.report(brought);
     if (patient?.progress !== 'up' || seat?.progress !== 'up') throw new Error('it is not up');
+    return { patient, seat };
+  }
+
+  async #listen(number: string, isHeld: boolean): Promise<void> {
+    const { patient, seat } = await this.#partiesOf(number);
+    if (isHeld) return untilHeard(this.#trunk, patient.id, 'music', 'the patient');
+    await Promise.all([
+      untilHeard(this.#trunk, patient.id, SEAT_HZ, 'the patient'),
+      untilHeard(this.#phones, seat.id, CARRIER_HZ, 'the seat'),
+    ]);
+  }
+
+  async #do(operation: Operation, number: string, isHeld: boolean): Promise<void> {
+    const { patient, seat } = await this.#partiesOf(number);
     const expect = async (order: Promise<unknown>, wanted: number): Promise<void> => {
       const status = await order;
       if (status !== wanted) throw new Error(`status ${String(status)}`);
@@ -371,10 +395,16 @@ export class Ward {
         await expect(this.#phones.order({ do: 'hold', call: seat.id, isHolding: false }), 200);
         break;
       case 'dtmf':
-        await this.#trunk.order({ do: 'press', call: patient.id, keys: '5' });
+        await this.#trunk.order({ do: 'press', call: patient.id, keys: KEY });
+        if (isHeld) break;
+        await waitFor('the seat hears the key', async () => {
+          const { keys } = (await this.#phones.report(seat.id)).audio;
+          return keys === seat.audio.keys + KEY || notYet(keys);
+        });
         break;
       case 'blindTransfer':
         await this.#transfer(seat, number);
+        this.#brought.delete(number);
         break;
       case 'attendedTransfer':
         await this.#transfer(seat, number, await this.#consult(seat, number));
@@ -407,12 +437,13 @@ export class Ward {
 
   async #consult(seat: CallReport, number: string): Promise<string> {
     const id = await this.#phones.call(seat.agent, this.#colleague.extension);
-    const known = new Set(this.#brought.values());
     const call = await waitFor('the colleague answers', async () => {
       const { progress } = await this.#phones.report(id);
       const there = await this.#phones.calls(this.#colleague.extension);
+      // The colleague consults his own phone, too, and for several patients at a time.
+      const known = new Set(this.#brought.values());
       const theirs = there.find(
-        (one) => one.caller === seat.agent && one.progress === 'up' && !known.has(one.id),
+        (one) => one.isIncoming && one.caller === seat.agent && one.progress === 'up' && !known.has(one.id),
       );
       return progress === 'up' && theirs;
     });
