@@ -2,8 +2,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { CallLab, rings } from '../support/box/call-lab.js';
-import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import { CallLab, CARRIER_HZ, isOver, rings } from '../support/box/call-lab.js';
+import {
+  clock,
+  findHolders,
+  isEverythingInSync,
+  makeTestBox,
+  SERVICE_ADDRESSES,
+} from '../support/box/test-box.js';
 import { findCut } from '../support/browser/find-cut.js';
 import { PanelBrowser, PASSWORD, readFirstCode } from '../support/browser/panel-browser.js';
 import { projectRoot } from '../support/project-files.js';
@@ -313,6 +319,57 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('button', { name: '立即测试' }).first().click();
     await page.getByText('无人应答', { exact: false }).first().waitFor({ timeout: 15_000 });
     await browser.shoot('test-calls');
+    assert.equal(browser.errors, []);
+  });
+
+  it('drains the other node, moves its address away and home with a talk on it, and tells what became of that', async (t) => {
+    const { page } = browser;
+    const phone = await lab.plugIn('8012', { isSecure: true }, 'b');
+    t.defer(() => lab.calm([], 'b'));
+    await lab.logIn(phone, '1012');
+    const patient = await lab.trunk.call('carrier-b', '01065129315', '13800138077');
+    const { id } = await lab.until(lab.phones, '8012', undefined, rings, 'the seat rings');
+    await lab.phones.order({ do: 'answer', call: id });
+    const talk = (): Promise<void> =>
+      lab.talk([lab.trunk, 'carrier-b', patient, CARRIER_HZ], [lab.phones, '8012', id, phone.hz]);
+    const confirm = (): Promise<void> => page.getByRole('button', { name: /^确\s?定$/ }).click();
+    const move = async (name: string, from: string, to: string): Promise<void> => {
+      const isDue = async (): Promise<boolean> =>
+        (await box.ownership(from)).some(
+          ({ home, state, partnerUnfit }) =>
+            home === 'b' && state === 'Settled' && partnerUnfit === undefined,
+        );
+      await waitFor(`${to} is fit to have it`, isDue, { deadlineMs: 20_000 });
+      await page.locator('.held', { hasText: SERVICE_ADDRESSES.b }).getByRole('button', { name }).click();
+      await confirm();
+      await waitFor(`${to} has it`, async () => (await findHolders(box))[1] === to);
+    };
+    await browser.goTo('nodes');
+
+    await page.getByRole('button', { name: '停止接入新来电' }).nth(1).click();
+    await page.getByText('让节点 B 停止接入新来电？').waitFor();
+    await confirm();
+    await page.getByRole('button', { name: '恢复接入来电' }).waitFor();
+    const next = await lab.trunk.call('carrier-b', '01065129315');
+    assert.is((await lab.until(lab.trunk, 'carrier-b', next, isOver, 'he is sent on')).status, 503);
+    await page.getByRole('button', { name: '恢复接入来电' }).click();
+    await page.getByRole('button', { name: '停止接入新来电' }).nth(1).waitFor();
+
+    await move('移到伙伴节点', 'b', 'a');
+    await page.getByRole('row', { name: /B → A\s*计划.*\s1\s0\s/ }).waitFor();
+    await talk();
+    await browser.shoot('moved');
+    await browser.goTo('calls');
+    await page.getByRole('button', { name: '13800138077' }).click();
+    const details = page.getByRole('dialog');
+    await details.getByText(SERVICE_ADDRESSES.b).waitFor();
+    assert.match(await details.innerText(), /节点\s+A\s+服务地址\s+10\.77\.0\.12\s+代次\s+\d/);
+    await browser.shoot('call-moved');
+    await page.keyboard.press('Escape');
+
+    await browser.goTo('nodes');
+    await move('移回原节点', 'a', 'b');
+    await talk();
     assert.equal(browser.errors, []);
   });
 

@@ -409,6 +409,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'calls.waited': 'Waited',
   'calls.since': 'Lasts',
   'calls.node': 'Node',
+  'calls.address': 'Service address',
   'calls.reason': 'Reason',
   'calls.ordinary': 'ordinary',
   'triggerKind.number': 'dialled an emergency number',

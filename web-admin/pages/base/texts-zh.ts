@@ -354,6 +354,7 @@ export const zh = {
   'calls.waited': '等待',
   'calls.since': '时长',
   'calls.node': '节点',
+  'calls.address': '服务地址',
   'calls.reason': '原因',
   'calls.ordinary': '普通来电',
   'triggerKind.number': '拨打了急救号码',

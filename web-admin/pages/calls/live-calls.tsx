@@ -36,7 +36,7 @@ function CallDrawer({ call, close }: { readonly call: PictureCall; readonly clos
     [t('calls.with'), party(call.other)],
     [t('calls.since'), durationText(nowMs - call.openedWallMs)],
     [t('calls.node'), call.node.toUpperCase()],
-    [t('address.address'), place?.address ?? ''],
+    [t('calls.address'), place?.address ?? ''],
     [t('address.generation'), String(place?.generation ?? '')],
     [t('calls.reason'), reason(call)],
   ] as const;
