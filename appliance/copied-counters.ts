@@ -25,13 +25,10 @@ export interface CopiedCountersOptions {
 }
 
 const LOOK_EVERY_MS = 10_000;
-/**
- * A copy finds the right number as long as it is not 32,768 packets behind: eleven minutes. Each order lets the relay learn anew
- * where the parties send from, so there are few.
- */
+/** A copy finds the right number as long as it is not 32,768 packets behind: eleven minutes. */
 const OLD_AFTER_MS = 300_000;
-/** The relay writes a call with the packet that follows the order. Who has sent none is waited for longer each time. */
-const WRITTEN_MS = [100, 300, 1000];
+/** Who has sent no packet is waited for longer each time. */
+const LISTEN_MS = [100, 300, 1000];
 /**
  * The relay writes each call several times while it is worked on, and each look goes through all calls. Who has not talked for
  * minutes misses nothing.
@@ -90,12 +87,12 @@ export class CopiedCounters {
     try {
       // Once: a partner that lives removes it in a moment.
       const before = await partner?.read(idsOf(unheard));
-      for (const writtenMs of isPlanned ? WRITTEN_MS : [0, ...WRITTEN_MS]) {
+      for (const listenMs of isPlanned ? LISTEN_MS : [0, ...LISTEN_MS]) {
         if (unheard.length === 0) return;
-        if (writtenMs > 0) {
+        if (listenMs > 0) {
+          await clock.sleep(listenMs);
           // All at once, since somebody may hear nothing meanwhile.
           await Promise.all(unheard.map((call) => this.#writeDown(call)));
-          await clock.sleep(writtenMs);
         }
         const now = await own.read(idsOf(unheard));
         const judged = unheard.map((call) => {
@@ -147,10 +144,10 @@ export class CopiedCounters {
   }
 
   /** Never rejects. */
-  async #writeDown({ mediaCallId, caller }: CallState): Promise<void> {
+  async #writeDown({ mediaCallId }: CallState): Promise<void> {
     const { media, log } = this.#options;
     try {
-      await media.writeDown({ mediaCallId, legTag: caller.legId });
+      await media.writeDown(mediaCallId);
     } catch (error) {
       log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
     }

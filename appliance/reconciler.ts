@@ -183,8 +183,8 @@ export class Reconciler {
       // A copy that is only on its way is none the worse for it.
       if (doubts.uncopied.size > 0) await relayRecords.tellAgain([...doubts.uncopied]);
       // Of a call that has no record yet there is nothing to tell.
-      for (const { mediaCallId, caller } of control.calls)
-        if (due.includes(mediaCallId)) await media.writeDown({ mediaCallId, legTag: caller.legId });
+      for (const { mediaCallId } of control.calls)
+        if (due.includes(mediaCallId)) await media.writeDown(mediaCallId);
       return { wrong: due.length, repaired: due.length };
     });
     // Last: from then on the partner may be given our calls.

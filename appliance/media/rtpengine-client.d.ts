@@ -13,7 +13,7 @@ declare module 'rtpengine-client' {
     | 'stopMedia'
     | 'blockMedia'
     | 'unblockMedia'
-    | 'unblockDTMF';
+    | 'unsubscribe';
 
   class WsClient extends EventEmitter {
     constructor(options: { readonly url: string; readonly timeout: number });

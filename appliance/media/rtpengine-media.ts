@@ -72,6 +72,8 @@ const TRANSCODED = ['PCMA', 'PCMU', 'G722', 'opus'] as const;
 const TRANSPORTS: Readonly<Record<MediaProfile, string>> = { rtp: 'RTP/AVP', srtp: 'RTP/SAVP' };
 /** Tag of nobody who calls a party. */
 const NOBODY = 'nobody';
+/** Tag of nobody who listens to a call. A party's own would take from it what it hears. */
+const BYSTANDER = 'bystander';
 const LIST_EVERY_MS = 10_000;
 const LIST_AGAIN_MS = 200;
 const ORDER_MS_MAX = 1500;
@@ -320,9 +322,9 @@ export class RtpengineMedia implements MediaPort {
     for (const leg of legs) await this.#tellIfThere('unblockMedia', leg);
   }
 
-  /** rtpengine writes a call with the packet that follows an order for one of its parties; nobody ever blocks keys. */
-  async writeDown({ mediaCallId, legTag }: MediaLeg): Promise<void> {
-    await this.#ng.send('unblockDTMF', { 'call-id': mediaCallId, 'from-tag': legTag });
+  /** The one order that changes nothing and is written down at once (docs/media-relay.md, trap Q). It finds silent talks. */
+  async writeDown(mediaCallId: string): Promise<void> {
+    await this.#ng.send('unsubscribe', { 'call-id': mediaCallId, 'to-tag': BYSTANDER }, 'silentTalk');
   }
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {

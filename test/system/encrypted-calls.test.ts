@@ -23,6 +23,8 @@ const COMPLAINTS = '01065129315';
 /** 136 packets before the numbers begin anew. */
 const FIRST_SEQUENCE = 65_400;
 const PACKETS_MIN = 300;
+/** A packet each 800 ms. */
+const SELDOM = 40;
 const SITE = parseSite(exampleSite());
 const { telephony, routing } = parseExampleCalls(SITE, true);
 const seats = telephony.seats.map((one) =>
@@ -194,5 +196,31 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
     await box.move('a', 'a');
     await lab.talk(patient(), [lab.phones, sealed.extension, id, sealed.hz]);
     assert.is((await lab.phones.report(id)).audio.refused, 0, 'nothing came that could not be decrypted');
+    await lab.trunk.order({ do: 'hangUp', call: ids.patient });
+    await box.returnHome();
+  });
+
+  it('is heard again when the first packet of who has leapt comes some time after his node has died', async () => {
+    assert.is(await lab.dialCode(phone, '*13'), 200);
+    ids.patient = await lab.trunk.call('carrier', COMPLAINTS, '13800137303', { rtpEvery: SELDOM });
+    ids.seat = (await lab.until(lab.phones, phone.extension, undefined, rings, 'the seat rings')).id;
+    await lab.phones.order({ do: 'answer', call: ids.seat });
+    const sends = async (packets: number): Promise<void> => {
+      const { sent } = (await lab.trunk.report(ids.patient)).audio;
+      await lab.until(
+        lab.trunk,
+        'carrier',
+        ids.patient,
+        ({ audio }) => audio.sent >= sent + packets,
+        'he sends',
+      );
+    };
+    await isCopied('a', 'b');
+    // The relay writes once more when it is sure where he sends from.
+    await sends(2);
+    await lab.trunk.order({ do: 'skip', call: ids.patient, numbers: 40_000 });
+    await sends(3);
+    await box.kill('a');
+    await lab.talk(patient(), seat());
   });
 });

@@ -62,9 +62,17 @@ export class TalkWalk {
   }
 
   async goOn(): Promise<void> {
+    await this.#writeDown();
     await this.#wait();
     await this.#rest();
     this.#rest = () => undefined;
+  }
+
+  /** As for the partner's copy, at any moment: it leaves a party without media in the call. */
+  async #writeDown(): Promise<void> {
+    if (this.#rng.integer(0, 2) > 0) return;
+    this.#words.push('- is written down');
+    await this.#lab.media.writeDown(this.#mustCall().state.mediaCallId);
   }
 
   /** Who waits while it rings at a seat hears music, and can press a key, also when his network changes his codec. */

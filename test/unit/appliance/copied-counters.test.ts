@@ -56,7 +56,7 @@ class Bench {
       calls: () => CALLS,
       isPartnerThere: () => this.isPartnerThere,
       media: {
-        writeDown: ({ mediaCallId }) => {
+        writeDown: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
           const known = this.own.get(mediaCallId);
           if (known !== undefined) {

@@ -31,14 +31,14 @@ class Bench {
     this.reconciler = new Reconciler({
       control: {
         partner: this.partner,
-        calls: ['held', 'not held'].map((id) => ({ mediaCallId: id, caller: { legId: 'caller' } })),
+        calls: ['held', 'not held'].map((id) => ({ mediaCallId: id })),
         seats: { list: () => [seat, { ...seat, isReachable: true }, { ...seat, state: 'notReady' }] },
       } as never,
       media: {
         openCalls: this.open,
         sessions: () => Promise.resolve(this.sessions),
         findLost: () => Promise.resolve(),
-        writeDown: ({ mediaCallId }) => {
+        writeDown: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
           return Promise.resolve();
         },
