@@ -991,7 +991,7 @@ export class RunningCall {
 
   async #rekeyOne(freshId: string, srtp: Leg, rtp: Leg): Promise<void> {
     const { media, signalling } = this.#options;
-    const plain = this.#freshLeg(rtp, freshId);
+    const plain = { ...this.#freshLeg(rtp, freshId), isUntold: true };
     const sealed = this.#freshLeg(srtp, freshId);
     const offer = await this.#inOrder(() => media.offerFrom(plain, rtp.sdp, srtp.legId, 'srtp'));
     const sdp = await signalling.renegotiate(srtp.legId, offer);

@@ -28,6 +28,8 @@ export interface MediaLeg {
   readonly isEmergency?: boolean;
   /** The same, after emergencies, for a call that takes the place of one in which those who talk hear nothing. */
   readonly isReplacement?: boolean;
+  /** The party knows no port of this call yet, and so has sent nothing there; absent: it may have. */
+  readonly isUntold?: boolean;
 }
 
 export interface LegStatistics {

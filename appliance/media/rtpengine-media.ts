@@ -271,7 +271,7 @@ export class RtpengineMedia implements MediaPort {
     };
     // The relay counts the packets of who waits for whoever encrypts from the offer on, who counts from his answer on. With another
     // address it begins anew (docs/media-relay.md, trap N).
-    if (profileOf(sdp) === 'srtp')
+    if (profileOf(sdp) === 'srtp' && leg.isUntold !== true)
       await this.#ng.send('answer', { ...answered, sdp: fromDiscardPort(answered.sdp) }, rankOf(leg));
     const answer = await this.#ng.send('answer', answered, rankOf(leg));
     if (former !== undefined) await this.#block([former]);
