@@ -103,6 +103,11 @@ export class CopiedCounters {
         unheard = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
         if (lost.length > 0) onLost(new Set(lost));
       }
+      if (unheard.length > 0)
+        log.info(
+          { mediaCallIds: idsOf(unheard) },
+          'encrypted calls keep their keys, not all of their parties send',
+        );
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
       onLost(new Set(idsOf(unheard)));
