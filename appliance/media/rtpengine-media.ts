@@ -189,7 +189,11 @@ export class RtpengineMedia implements MediaPort {
   async #order(command: string): Promise<string> {
     const address = this.#options.url.replace(/^ws/, 'http');
     try {
-      const answer = await fetch(`${address}/cli/${command}`, { signal: AbortSignal.timeout(ORDER_MS_MAX) });
+      const answer = await fetch(`${address}/cli/${command}`, {
+        signal: AbortSignal.timeout(ORDER_MS_MAX),
+        // docs/media-relay.md, trap R
+        headers: { connection: 'close' },
+      });
       if (answer.ok) return await answer.text();
       throw mediaErrors.MEDIA_REFUSED({ command, reason: `HTTP ${String(answer.status)}` });
     } catch (error) {

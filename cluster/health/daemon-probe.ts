@@ -73,18 +73,23 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
 /** GET of a path on this machine. @throws Error when the answer is no 200, breaks off or does not come in time */
 function getText(port: number, path: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    const request = get({ host: '127.0.0.1', port, path, timeout: PROBE_DEADLINE_MS }, (response) => {
-      let text = '';
-      response.setEncoding('utf8').on('data', (chunk: string) => (text = (text + chunk).slice(0, 1000)));
-      response.on('end', () => {
-        if (response.statusCode === 200) resolve(text);
-        else reject(new Error(`status ${String(response.statusCode)} for ${path}`));
-      });
-      response.on('error', reject);
-      response.on('close', () => {
-        reject(new Error(`the answer on port ${String(port)} broke off`));
-      });
-    });
+    // A connection that was to stay and is given up costs rtpengine a core for seconds (docs/media-relay.md, trap R).
+    const headers = { connection: 'close' };
+    const request = get(
+      { host: '127.0.0.1', port, path, headers, timeout: PROBE_DEADLINE_MS },
+      (response) => {
+        let text = '';
+        response.setEncoding('utf8').on('data', (chunk: string) => (text = (text + chunk).slice(0, 1000)));
+        response.on('end', () => {
+          if (response.statusCode === 200) resolve(text);
+          else reject(new Error(`status ${String(response.statusCode)} for ${path}`));
+        });
+        response.on('error', reject);
+        response.on('close', () => {
+          reject(new Error(`the answer on port ${String(port)} broke off`));
+        });
+      },
+    );
     request.on('timeout', () => request.destroy(new SilentError(`no answer on port ${String(port)}`)));
     request.on('error', reject);
   });

@@ -1,19 +1,21 @@
 /** Orders for a real rtpengine that is busy, stands still or dies. */
 import { DEADLINE_MS } from '../../appliance/media/ng-connection.js';
 import { NgPool } from '../../appliance/media/ng-pool.js';
+import { RtpengineMedia } from '../../appliance/media/rtpengine-media.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { openLog } from '../../cluster/base/log.js';
+import { probeDaemon, rtpengineProbe } from '../../cluster/health/daemon-probe.js';
 import { findFreePort } from '../support/free-port.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { OwnRelay } from '../support/talks/own-relay.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const clock = new RealClock();
+const log = openLog({ name: 'test', level: 'silent' });
 
 async function open(t: TestContext): Promise<{ readonly pool: NgPool; readonly relay: OwnRelay }> {
   const relay = await OwnRelay.start(t, await findFreePort());
-  const log = openLog({ name: 'test', level: 'silent' });
   const pool = new NgPool({ url: relay.url, clock, log, onReachable: () => undefined });
   pool.open();
   t.defer(() => {
@@ -64,6 +66,27 @@ spec('orders for the relay', { deadlineMs: 40_000 }, (it) => {
     relay.standStill(false);
     await waitFor('it answers again', () => !pool.isHung);
     assert.is(await outcomeOf(pool.send('list', {})), 'answered');
+  });
+
+  it('that were given up, and questions after its health, do not keep it busy when it goes on', async (t) => {
+    const { relay } = await open(t);
+    const media = new RtpengineMedia({
+      ...{ url: relay.url, loopback: 'lo', interfaceOf: () => 'lo', dtmfPort: 0, clock, log },
+      ...{ readCopy: () => Promise.resolve(false), onEvent: () => undefined },
+    });
+    const probe = rtpengineProbe(Number(new URL(relay.url).port));
+    const ask = async (): Promise<readonly string[]> =>
+      Promise.all([outcomeOf(media.sessions()), probeDaemon(probe, clock).then(({ state }) => state)]);
+    assert.equal(await ask(), ['answered', 'up']);
+    relay.standStill(true);
+    assert.equal(await ask(), ['MEDIA_UNREACHABLE', 'down']);
+    relay.standStill(false);
+    assert.equal(await ask(), ['answered', 'up']);
+    const beforeMs = relay.cpuMs;
+    // Idle it takes next to nothing of this second, and going round in circles all that it gets.
+    await clock.sleep(1000);
+    const tookMs = relay.cpuMs - beforeMs;
+    assert.ok(tookMs < 100, `it has taken ${String(tookMs)} ms of the processor`);
   });
 
   it('are answered by the relay that follows one that was killed', async (t) => {

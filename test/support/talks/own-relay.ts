@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { findFreePort } from '../free-port.js';
 import { RELAY_ENVIRONMENT } from '../../../firmware-config/services/plan-services.js';
 import { RunningProgram } from '../running-program.js';
+import { readProcessUsage } from '../sip/line-process.js';
 import type { TestContext } from '../spec.js';
 
 /** Of this process alone: rtpengine shares its ports with whoever wants them, too. */
@@ -51,6 +52,11 @@ export class OwnRelay {
   get hasFailed(): boolean {
     const child = this.#program?.child;
     return child !== undefined && (child.exitCode ?? child.signalCode) !== null;
+  }
+
+  /** Of the processor, since its start. */
+  get cpuMs(): number {
+    return readProcessUsage(this.#program?.child.pid ?? 0).cpuMs;
   }
 
   get lastWords(): string {
