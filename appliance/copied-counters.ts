@@ -8,8 +8,8 @@ import type { Log } from '../cluster/base/log.js';
 import type { RelayRecords } from '../cluster/live-state/relay-records.js';
 import type { CallState } from './call/call-types.js';
 import type { MediaPort } from './call/media-port.js';
-import { judgeCounting, missingCounters } from './media/srtp-counters.js';
-import { isSrtp } from './running-call.js';
+import { judgeCounting, missingCounters, type Counting } from './media/srtp-counters.js';
+import { encryptingIn, isTalk } from './running-call.js';
 
 export interface CopiedCountersOptions {
   /** What this node's relay writes down. */
@@ -28,7 +28,9 @@ const LOOK_EVERY_MS = 10_000;
 /** A copy finds the right number as long as it is not 32,768 packets behind: eleven minutes. */
 const OLD_AFTER_MS = 300_000;
 /** Who has sent no packet is waited for longer each time. */
-const LISTEN_MS = [100, 300, 1000];
+const LISTEN_MS = [100, 300, 1000, 2000, 4000, 8000, 16_000, 30_000];
+/** Until then the calls may still be on their way to this node's call control. */
+const SOON_MS = 2000;
 /**
  * The relay writes each call several times while it is worked on, and each look goes through all calls. Who has not talked for
  * minutes misses nothing.
@@ -80,38 +82,53 @@ export class CopiedCounters {
     isPlanned: boolean,
     onLost: (mediaCallIds: ReadonlySet<string>) => void,
   ): Promise<void> {
-    const { own, partner, clock, log } = this.#options;
-    let unheard = calls.filter(isEncrypted);
+    const { partner, clock, log } = this.#options;
+    let unheard: readonly CallState[] = calls.filter(isEncrypted);
     // They were written before anybody here knew of them.
     for (const mediaCallId of idsOf(unheard)) this.onWritten(mediaCallId);
     try {
       // Once: a partner that lives removes it in a moment.
       const before = await partner?.read(idsOf(unheard));
       for (const listenMs of isPlanned ? LISTEN_MS : [0, ...LISTEN_MS]) {
-        if (unheard.length === 0) return;
-        if (listenMs > 0) {
-          await clock.sleep(listenMs);
-          // All at once, since somebody may hear nothing meanwhile.
-          await Promise.all(unheard.map((call) => this.#writeDown(call)));
-        }
-        const now = await own.read(idsOf(unheard));
-        const judged = unheard.map((call) => {
-          const { mediaCallId: id } = call;
-          return { call, is: judgeCounting(before?.get(id) ?? '', now.get(id) ?? '', encryptingIn(call)) };
-        });
+        if (unheard.length === 0 || this.#isStopped) return;
+        if (listenMs > 0) await clock.sleep(listenMs);
+        if (listenMs > SOON_MS) unheard = this.#stillTalking(unheard);
+        const judged = await this.#judge(unheard, before, listenMs > 0);
         const lost = judged.flatMap(({ call, is }) => (is === 'lost' ? call.mediaCallId : []));
         unheard = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
         if (lost.length > 0) onLost(new Set(lost));
       }
       if (unheard.length > 0)
-        log.info(
-          { mediaCallIds: idsOf(unheard) },
-          'encrypted calls keep their keys, not all of their parties send',
-        );
+        log.info({ mediaCallIds: idsOf(unheard) }, 'encrypted calls keep their keys, a party sends nothing');
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
       onLost(new Set(idsOf(unheard)));
     }
+  }
+
+  /** @param isStale the relay has to write them anew first @throws LIVE_STATE_AWAY */
+  async #judge(
+    calls: readonly CallState[],
+    before: ReadonlyMap<string, string> | undefined,
+    isStale: boolean,
+  ): Promise<readonly { readonly call: CallState; readonly is: Counting }[]> {
+    // All at once, since somebody may hear nothing meanwhile.
+    const areWritten = await Promise.all(
+      calls.map(async (call) => !isStale || (await this.#writeDown(call))),
+    );
+    const now = await this.#options.own.read(idsOf(calls));
+    return calls.map((call, index) => {
+      const { mediaCallId: id, miscountedId } = call;
+      if (miscountedId === id || areWritten[index] !== true) return { call, is: 'lost' };
+      return { call, is: judgeCounting(before?.get(id) ?? '', now.get(id) ?? '', encryptingIn(call)) };
+    });
+  }
+
+  /** A call on hold was written down when that began, and whoever has joined one since counts from then on. */
+  #stillTalking(calls: readonly CallState[]): readonly CallState[] {
+    const nameOf = (call: CallState): string => [call.mediaCallId, ...encryptingIn(call)].join(' ');
+    const talks = new Set(this.#encrypted().filter(isTalk).map(nameOf));
+    return calls.filter((call) => talks.has(nameOf(call)));
   }
 
   #encrypted(): readonly CallState[] {
@@ -148,20 +165,17 @@ export class CopiedCounters {
     if (!this.#isStopped) this.start();
   }
 
-  /** Never rejects. */
-  async #writeDown({ mediaCallId }: CallState): Promise<void> {
+  /** Never rejects. @returns whether the relay has taken the order */
+  async #writeDown({ mediaCallId }: CallState): Promise<boolean> {
     const { media, log } = this.#options;
     try {
       await media.writeDown(mediaCallId);
+      return true;
     } catch (error) {
       log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
+      return false;
     }
   }
-}
-
-/** @returns their tags at the relay. Where both do, it may still have a key of its own with each. */
-function encryptingIn({ caller, other }: CallState): readonly string[] {
-  return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
 }
 
 function isEncrypted(call: CallState): boolean {

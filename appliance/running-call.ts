@@ -134,12 +134,17 @@ function isForNow(error: unknown): boolean {
 }
 
 /** Both parties are to be heard. */
-function isTalk({ name, caller, other }: CallState): boolean {
+export function isTalk({ name, caller, other }: CallState): boolean {
   return name === 'talking' && !caller.isHolding && other?.isHolding === false;
 }
 
-export function isSrtp({ sdp }: Leg): boolean {
+function isSrtp({ sdp }: Leg): boolean {
   return sdp.includes('RTP/SAVP');
+}
+
+/** @returns their tags at the relay. Where both do, it may still have a key of its own with each. */
+export function encryptingIn({ caller, other }: CallState): readonly string[] {
+  return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
 }
 
 type Handlers = {
@@ -955,8 +960,11 @@ export class RunningCall {
   }
 
   async #rekey(freshId: string, triesLeft: number): Promise<void> {
-    const { caller, other, mediaCallId } = this.#state;
+    const { caller, other, mediaCallId, miscountedId } = this.#state;
     if (mediaCallId === freshId) return;
+    // The call may go to the partner before it has them, to whom a count that goes on wrongly looks right.
+    if (miscountedId !== mediaCallId && encryptingIn(this.#state).length > 0)
+      this.apply({ kind: 'countLost' });
     if (other === undefined || !isTalk(this.#state)) {
       this.#freshId = freshId;
       return;

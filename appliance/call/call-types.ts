@@ -139,6 +139,8 @@ export interface CallState {
   readonly isEmergency: boolean;
   /** One party has heard music while the other was there, who must not be heard then: the relay's copies may remember that. */
   readonly wasSilenced: boolean;
+  /** The call at the relay in which somebody who encrypts may hear nothing: while that is this one, fresh keys are due, at any node. */
+  readonly miscountedId?: string;
   /** In the log of triggers: what made it an emergency, or moved it, last. Whoever goes on with the call can undo that. */
   readonly triggerId?: string;
   /** We call somebody back: the place that he has had. */
@@ -238,6 +240,8 @@ export type CallEvent =
       readonly legId: string;
       readonly sdp: string;
     }
+  /** The relay may count packets otherwise than who encrypts them. */
+  | { readonly kind: 'countLost' }
   /** The media relay does not know the call any more. */
   | { readonly kind: 'mediaLost' }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };

@@ -88,7 +88,7 @@ export interface MediaPort {
   adopt(mediaCallId: string): void;
   /** Everybody may be heard: a copy of a call may remember that somebody was not, at its last change of media. */
   unblock(legs: readonly MediaLeg[]): Promise<void>;
-  /** When this is done the record of the call says how far its streams are now, and the partner's copy is made anew of it. */
+  /** The relay writes down at once how far the streams of the call are, unless its Redis is ill; the partner's copy is made anew of that. */
   writeDown(mediaCallId: string): Promise<void>;
   /** The copies of the partner's calls, which are relayed already, are calls of this node, and written down. */
   takeOver(): Promise<void>;

@@ -180,6 +180,9 @@ const HANDLERS: Handlers = {
     draft.change({ mediaCallId });
     draft.changeLeg(legId, { sdp });
   },
+  countLost: (draft) => {
+    draft.change({ miscountedId: draft.state.mediaCallId });
+  },
   mediaLost: (draft) => {
     draft.note('mediaLost');
     draft.do({ kind: 'rebuildMedia' });

@@ -15,9 +15,9 @@ function record(sent: number, heard = sent): string {
   return JSON.stringify({ 'tag-0': { tag: 'RTP/SAVP' }, 'ssrc_table-0': streams });
 }
 
-const leg = (protocol: string) => ({ legId: protocol, sdp: `m=audio 4000 ${protocol} 8` });
+const leg = (protocol: string) => ({ legId: protocol, sdp: `m=audio 4000 ${protocol} 8`, isHolding: false });
 const CALLS = [
-  { mediaCallId: 'sealed', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
+  { mediaCallId: 'sealed', name: 'talking', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
   { mediaCallId: 'waits', caller: leg('RTP/SAVP') },
   { mediaCallId: 'plain', caller: leg('RTP/AVP'), other: leg('RTP/AVP') },
 ] as unknown as readonly CallState[];
@@ -48,23 +48,27 @@ class Bench {
   readonly writtenDown: string[] = [];
   isPartnerThere = true;
   isPlanned = false;
+  /** The relay takes no order for it. */
+  refused = '';
+  calls = CALLS;
   readonly counters: CopiedCounters;
 
   constructor() {
     this.counters = new CopiedCounters({
       ...{ own: this.own, partner: this.partner, clock: this.clock },
-      calls: () => CALLS,
+      calls: () => this.calls,
       isPartnerThere: () => this.isPartnerThere,
       media: {
         writeDown: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
+          if (mediaCallId === this.refused) return Promise.reject(new Error('hangs'));
           const known = this.own.get(mediaCallId);
           if (known !== undefined) {
             // The relay writes all anew, and nothing of what was added.
             this.own.set(mediaCallId, known.replace(/,"ssrc_table":.*/, '}'));
             this.counters.onWritten(mediaCallId);
           }
-          return mediaCallId === 'sealed' ? Promise.reject(new Error('hangs')) : Promise.resolve();
+          return Promise.resolve();
         },
       },
       log: openLog({ name: 'test', level: 'silent' }),
@@ -74,7 +78,7 @@ class Bench {
   /** @returns those that are found by the first look; later ones are added */
   async lost(...ids: readonly string[]): Promise<readonly string[]> {
     const lost: string[] = [];
-    const calls = CALLS.filter(({ mediaCallId }) => ids.includes(mediaCallId));
+    const calls = this.calls.filter(({ mediaCallId }) => ids.includes(mediaCallId));
     void this.counters.compare(calls, this.isPlanned, (some) => lost.push(...some));
     await this.clock.advance(150);
     return lost;
@@ -106,6 +110,7 @@ spec('the copies of encrypted calls', (it) => {
 
   it('are written anew in time, and no more often, also when the relay refuses one of them', async () => {
     const bench = new Bench();
+    bench.refused = 'sealed';
     bench.counters.start();
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
@@ -142,6 +147,37 @@ spec('the copies of encrypted calls', (it) => {
     await bench.clock.advance(ROUND_MS);
     assert.equal(lost, ['sealed']);
     assert.equal(bench.writtenDown, ['sealed', 'sealed', 'sealed'], 'no order for a call that is heard');
+  });
+
+  it('are looked at for a minute while a party of a talk sends nothing, and for seconds when nobody talks', async () => {
+    const bench = new Bench();
+    for (const id of ['sealed', 'waits']) {
+      bench.partner.set(id, record(70_000));
+      bench.own.set(id, record(70_010, 70_000));
+    }
+    const lost = await bench.lost('sealed', 'waits');
+    await bench.clock.advance(4 * ROUND_MS);
+    for (const id of ['sealed', 'waits']) bench.own.set(id, record(70_030, 4474));
+    await bench.clock.advance(3 * ROUND_MS);
+    assert.equal(lost, ['sealed']);
+  });
+
+  it('are lost when the relay does not write anew what was not heard yet', async () => {
+    const bench = new Bench();
+    bench.refused = 'sealed';
+    bench.partner.set('sealed', record(70_000));
+    bench.own.set('sealed', record(70_010, 70_000));
+    assert.equal(await bench.lost('sealed'), ['sealed']);
+  });
+
+  it('are lost when the partner has owed them fresh keys, however well the relay goes on with its count', async () => {
+    const bench = new Bench();
+    bench.calls = CALLS.map((call) => ({ ...call, miscountedId: 'sealed' }));
+    for (const id of ['sealed', 'waits']) {
+      bench.partner.set(id, record(4474));
+      bench.own.set(id, record(4480));
+    }
+    assert.equal(await bench.lost('sealed', 'waits'), ['sealed']);
   });
 
   it('are not judged after a planned move before packets can have come: the relay may have had them before', async () => {

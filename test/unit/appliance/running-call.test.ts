@@ -550,6 +550,7 @@ spec('a call at work', (it) => {
     bench.said.length = 0;
     await bench.call.rekey('fresh');
     assert.equal(bench.said, []);
+    assert.is(bench.call.state.miscountedId, 'm', 'whoever goes on with the call knows that they are due');
     assert.is(await bench.do({ ...held, isHold: false }, 100), 'stop c-0');
     await bench.clock.advance(100);
     assert.is(bench.call.state.mediaCallId, 'fresh');

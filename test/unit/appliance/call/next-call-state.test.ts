@@ -483,6 +483,7 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   departmentClosed: { kind: 'departmentClosed' },
   callbackAsked: { kind: 'callbackAsked' },
   mediaRenewed: { kind: 'mediaRenewed', mediaCallId: 'n', legId: 'c-1', sdp: 'new' },
+  countLost: { kind: 'countLost' },
   mediaLost: { kind: 'mediaLost' },
   closeAsked: { kind: 'closeAsked', reason: 'closedByOperator' },
 };
@@ -525,7 +526,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   talking: {
     '*': 'ignored',
     ...{ callerAnswered: 'talking', legRenegotiated: 'talking', mediaLost: 'talking' },
-    ...{ mediaRenewed: 'talking', triggerNoted: 'talking', emergencyRaised: 'talking' },
+    ...{ mediaRenewed: 'talking', countLost: 'talking', triggerNoted: 'talking', emergencyRaised: 'talking' },
     ...{ seatOffered: 'talking', transferAsked: 'seeking', legTaken: 'connecting', legGiven: 'ended' },
     ...{ legEnded: 'ended', callerAnswerFailed: 'ended' },
     ...{ departmentClosed: 'ended', closeAsked: 'ended' },
