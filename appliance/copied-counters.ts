@@ -29,8 +29,8 @@ const LOOK_EVERY_MS = 10_000;
 const OLD_AFTER_MS = 300_000;
 /** Who has sent no packet is waited for longer each time. */
 const LISTEN_MS = [100, 300, 1000, 2000, 4000, 8000, 16_000, 30_000];
-/** Until then the calls may still be on their way to this node's call control. */
-const SOON_MS = 2000;
+/** After waits up to this one the calls may still be on their way to this node's call control. */
+const SOON_MS = 1000;
 /**
  * The relay writes each call several times while it is worked on, and each look goes through all calls. Who has not talked for
  * minutes misses nothing.
