@@ -190,13 +190,12 @@ class TakeoverBench {
     const gap = await this.#look();
     await this.#ward.forgetHeard();
     await clock.sleep(RING_MS_MAX);
-    // Who was answered and not offered to a seat yet has no ring that he could lose, and who has not talked yet no talk.
-    const inState = (numbers: readonly string[], progress: CallReport['progress']): readonly string[] =>
-      numbers.map((one) => (before.seats.get(one)?.progress === progress ? one : ''));
-    const talking = inState(scene.talking, 'up');
-    const missing = talking.filter((one) => one === '').length;
-    if (missing > 0) this.#context.say(`${String(missing)} did not talk yet when the node died`);
-    const told = { ...scene, talking, ringing: inState(scene.ringing, 'ringing') };
+    // Who was answered and not offered to a seat yet has no ring that he could lose.
+    const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
+    const held = scene.held.map((one) => (isUpWith(before.patients.get(one), 'music') ? one : ''));
+    const missing = held.filter((one) => one === '').length;
+    if (missing > 0) this.#context.say(`${String(missing)} were not on hold yet when the node died`);
+    const told = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
     this.#judge(told, await this.#look(), rung, queue, await this.#ward.queue('b'));
     this.#judgeMedia(scene, before, gap);
     this.#judgeInvites(await asked, diedMs, usualMs);
@@ -259,21 +258,16 @@ class TakeoverBench {
     queueAfter: readonly Waiting[],
   ): void {
     const { add } = this.#context;
-    const lost = (numbers: readonly string[], isKept: (number: string) => boolean): number =>
-      ownedBy('a', numbers).filter((number) => !isKept(number)).length;
+    const count = (metric: string, numbers: readonly string[], isKept: (number: string) => boolean): void => {
+      const lost = ownedBy('a', numbers).filter((number) => number !== '' && !isKept(number));
+      add(metric, lost.length);
+      for (const number of lost) this.#tell(metric, number, after);
+    };
     const isHeard = (one: string): boolean =>
-      one === '' ||
-      (isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ));
-    add('lostEstablished', lost(scene.talking, isHeard));
-    for (const one of ownedBy('a', scene.talking)) if (!isHeard(one)) this.#tell('silent', one, after);
-    add(
-      'lostHeld',
-      lost(scene.held, (one) => isUpWith(after.patients.get(one), 'music')),
-    );
-    add(
-      'lostRinging',
-      lost(scene.ringing, (one) => one === '' || rung.get(one)?.progress === 'ringing'),
-    );
+      isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ);
+    count('lostEstablished', scene.talking, isHeard);
+    count('lostHeld', scene.held, (one) => isUpWith(after.patients.get(one), 'music'));
+    count('lostRinging', scene.ringing, (one) => rung.get(one)?.progress === 'ringing');
     const places = new Map(queueAfter.map((entry) => [entry.callId, entry.arrivedWallMs]));
     const ours = queue.filter(({ mediaNode }) => mediaNode === 'a');
     add(
@@ -292,8 +286,12 @@ class TakeoverBench {
   #tell(what: string, number: string, { patients, seats }: Seen): void {
     const [patient, seat] = [patients.get(number), seats.get(number)];
     const heard = [patient, seat].map((call) => {
-      const { received = 0, lost = 0, refused = 0 } = call?.audio ?? {};
-      return `${String(received)} packets, ${String(lost)} lost, ${String(refused)} refused`;
+      const { received = 0, lost = 0, refused = 0, heard: tones = [] } = call?.audio ?? {};
+      const packets = `${String(received)} packets, ${String(lost)} lost, ${String(refused)} refused`;
+      return `${call?.progress ?? 'no call'}, ${packets}, hears ${tones
+        .map(({ hz }) => hz)
+        .slice(-5)
+        .join(' ')}`;
     });
     this.#context.say(`${what}: ${number} with ${this.#ward.describe(seat?.agent)}: ${heard.join(' and ')}`);
   }

@@ -102,6 +102,8 @@ export class Ward {
   readonly #colleague: LargeSeat;
   /** Its calls, by the patient that an attended transfer has brought. */
   readonly #brought = new Map<string, string>();
+  /** Calls of the trunk, by patient. */
+  readonly #dialled = new Map<string, string>();
   #patients = 0;
 
   constructor(box: Box, phones: UaFarm, trunk: UaFarm, size: WardSize) {
@@ -174,18 +176,20 @@ export class Ward {
     const isHeard = ({ audio, progress }: CallReport): boolean => progress === 'up' && audio.received > 5;
     const isUp = ({ progress }: CallReport): boolean => progress === 'up';
     const busy = await this.#dial(talking + held, isHeard);
+    // What he hears may be the greeting yet.
+    const seats = await waitFor(
+      'seats have taken them all',
+      async () => {
+        const calls = await this.seats();
+        const missing = busy.filter((number) => calls.get(number)?.progress !== 'up');
+        return missing.length === 0 ? calls : notYet(missing);
+      },
+      { deadlineMs: 30_000, intervalMs: 500 },
+    );
     await this.#age(busy.slice(0, talking));
     const heldNumbers = busy.slice(talking);
-    const seats = await this.seats();
-    for (const number of heldNumbers) {
-      const call = seats.get(number);
-      if (call !== undefined)
-        await this.#phones.order({
-          do: 'hold',
-          call: call.id,
-          isHolding: true,
-        });
-    }
+    for (const number of heldNumbers)
+      await this.#phones.order({ do: 'hold', call: seats.get(number)?.id ?? '', isHolding: true });
     await this.#logIn(this.#seats.slice(talking + held), 'ring');
     const rung = await this.#dial(ringing, isUp);
     const waiting = await this.#dial(queued, isUp);
@@ -229,6 +233,7 @@ export class Ward {
     const { talking, held } = this.#size;
     for (const { extension } of this.#seats.slice(talking + held)) await this.#dialCode(extension, '*12');
     this.#brought.clear();
+    this.#dialled.clear();
     for (const farm of [this.#trunk, this.#phones]) await farm.order({ do: 'forgetEnded' });
   }
 
@@ -356,13 +361,18 @@ export class Ward {
     }
   }
 
+  /** Reports of all calls take the parties a time in which they send nothing. */
+  #patient(number: string): Promise<CallReport> {
+    return this.#trunk.report(this.#dialled.get(number) ?? '');
+  }
+
   /** @throws when the call is not up at both ends */
   async #partiesOf(number: string): Promise<{ readonly patient: CallReport; readonly seat: CallReport }> {
-    const patient = (await this.patients()).get(number);
+    const patient = await this.#patient(number);
     const brought = this.#brought.get(number);
     const seat =
       brought === undefined ? (await this.seats()).get(number) : await this.#phones.report(brought);
-    if (patient?.progress !== 'up' || seat?.progress !== 'up') throw new Error('it is not up');
+    if (patient.progress !== 'up' || seat?.progress !== 'up') throw new Error('it is not up');
     return { patient, seat };
   }
 
@@ -429,9 +439,9 @@ export class Ward {
     const status = await this.#phones.order(replaced === undefined ? order : { ...order, replaced });
     if (status !== 202) throw new Error(`REFER: ${String(status)}`);
     await waitFor(`${number} talks on`, async () => {
-      const patient = (await this.patients()).get(number);
+      const patient = await this.#patient(number);
       const { progress } = await this.#phones.report(seat.id);
-      return (patient?.progress === 'up' && progress === 'over') || notYet(`who transferred is ${progress}`);
+      return (patient.progress === 'up' && progress === 'over') || notYet(`who transferred is ${progress}`);
     });
   }
 
@@ -476,11 +486,10 @@ export class Ward {
   /** Every other one at each node. @returns their numbers, when all are as they shall be */
   async #dial(count: number, isThere: (call: CallReport) => boolean): Promise<readonly string[]> {
     const numbers: string[] = [];
-    const dial = (index: number): Promise<string> => {
+    const dial = async (index: number): Promise<void> => {
+      const [carrier, number] = [`carrier-${index % 2 === 0 ? 'a' : 'b'}`, numbers[index] ?? ''];
       const rtpEvery = sendsAll(index) ? 1 : SPARSE;
-      return this.#trunk.call(`carrier-${index % 2 === 0 ? 'a' : 'b'}`, MAIN, numbers[index] ?? '', {
-        rtpEvery,
-      });
+      this.#dialled.set(number, await this.#trunk.call(carrier, MAIN, number, { rtpEvery }));
     };
     for (let index = 0; index < count; index += 1) {
       this.#patients += 1;
