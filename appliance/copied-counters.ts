@@ -28,7 +28,9 @@ const LOOK_EVERY_MS = 10_000;
 /** A copy finds the right number as long as it is not 32,768 packets behind: eleven minutes. */
 const OLD_AFTER_MS = 300_000;
 /** Who has sent no packet is waited for longer each time. */
-const LISTEN_MS = [100, 300, 1000, 2000, 4000, 8000, 16_000, 30_000];
+const LISTEN_MS = [300, 1000, 2000, 4000, 8000, 16_000, 30_000];
+/** Before those. After a planned move a party that is a little late would get fresh keys for nothing. */
+const AFTER_DEATH_MS = [0, 100];
 /** After waits up to this one the calls may still be on their way to this node's call control. */
 const SOON_MS = 1000;
 /**
@@ -89,7 +91,7 @@ export class CopiedCounters {
     try {
       // Once: a partner that lives removes it in a moment.
       const before = await partner?.read(idsOf(unheard));
-      for (const listenMs of isPlanned ? LISTEN_MS : [0, ...LISTEN_MS]) {
+      for (const listenMs of isPlanned ? LISTEN_MS : [...AFTER_DEATH_MS, ...LISTEN_MS]) {
         if (unheard.length === 0 || this.#isStopped) return;
         if (listenMs > 0) await clock.sleep(listenMs);
         if (listenMs > SOON_MS) unheard = this.#stillTalking(unheard);

@@ -185,8 +185,10 @@ spec('the copies of encrypted calls', (it) => {
     bench.isPlanned = true;
     bench.partner.set('sealed', record(70_100));
     bench.own.set('sealed', record(70_000));
-    bench.clock.schedule(20, () => bench.own.set('sealed', record(70_110)));
-    assert.equal(await bench.lost('sealed'), []);
+    bench.clock.schedule(200, () => bench.own.set('sealed', record(70_110)));
+    const lost = await bench.lost('sealed');
+    await bench.clock.advance(ROUND_MS);
+    assert.equal(lost, []);
   });
 
   it('are lost, so that phones need fresh keys, where our relay counts otherwise or nobody knows', async () => {
