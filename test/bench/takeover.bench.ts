@@ -108,6 +108,18 @@ function isUpWith(call: CallReport | undefined, sound: Sound): boolean {
   return call?.progress === 'up' && hears(call, sound);
 }
 
+/** It is looked at only once, and its notes die away for up to 220 ms: a rest may have fallen into the last half second. */
+function hasMusic(call: CallReport | undefined): boolean {
+  if (call === undefined) return false;
+  const { audio } = call;
+  const until = (ago: number): CallReport => ({
+    ...call,
+    audio: { ...audio, heard: audio.heard.slice(0, Math.max(0, audio.heard.length - ago)) },
+  });
+  const isTalkedOver = audio.heard.slice(-3).some(({ hz }) => hz >= CARRIER_HZ);
+  return !isTalkedOver && [0, 1, 2, 3, 4].some((ago) => isUpWith(until(ago), 'music'));
+}
+
 /** By pairs: how many more are in the same order than not, of all. */
 export function kendallTau(before: readonly string[], after: readonly string[]): number {
   const place = new Map(after.map((one, index) => [one, index]));
@@ -192,7 +204,7 @@ class TakeoverBench {
     await clock.sleep(RING_MS_MAX);
     // Who was answered and not offered to a seat yet has no ring that he could lose.
     const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
-    const held = scene.held.map((one) => (isUpWith(before.patients.get(one), 'music') ? one : ''));
+    const held = scene.held.map((one) => (hasMusic(before.patients.get(one)) ? one : ''));
     const missing = held.filter((one) => one === '').length;
     if (missing > 0) this.#context.say(`${String(missing)} were not on hold yet when the node died`);
     const told = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
@@ -266,7 +278,7 @@ class TakeoverBench {
     const isHeard = (one: string): boolean =>
       isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ);
     count('lostEstablished', scene.talking, isHeard);
-    count('lostHeld', scene.held, (one) => isUpWith(after.patients.get(one), 'music'));
+    count('lostHeld', scene.held, (one) => hasMusic(after.patients.get(one)));
     count('lostRinging', scene.ringing, (one) => rung.get(one)?.progress === 'ringing');
     const places = new Map(queueAfter.map((entry) => [entry.callId, entry.arrivedWallMs]));
     const ours = queue.filter(({ mediaNode }) => mediaNode === 'a');

@@ -15,12 +15,9 @@ const LOOK_MS = 100;
 
 /** For the last half second, and nothing else. */
 export function hears({ audio }: CallReport, sound: Sound): boolean {
-  const last = audio.heard.slice(-3).map(({ hz }) => hz);
-  if (last.length < 3) return false;
-  if (sound !== 'music') return last.every((hz) => hz === sound);
-  // Its notes die away: a tenth of it is too soft to have a pitch, for up to 220 ms at a time.
-  const notes = last.filter((hz) => hz !== 0);
-  return notes.length > 0 && notes.every((hz) => hz < CARRIER_HZ);
+  const last = audio.heard.slice(-3);
+  const isRight = (hz: number): boolean => (sound === 'music' ? hz !== 0 && hz < CARRIER_HZ : hz === sound);
+  return last.length === 3 && last.every(({ hz }) => isRight(hz));
 }
 
 /** From now on; what was heard before does not count. @throws what is heard instead */
