@@ -27,6 +27,8 @@ const [ONE_HZ, OTHER_HZ] = [750, 1150];
 /** Until the engine is there, and until a tone is heard. */
 const WAIT_MS_MAX = 3000;
 const LOOK_MS = 50;
+/** Engine, relay and partner are switched on together with this process, and any of them may be later. */
+const STARTING_MS = 10_000;
 const AGAIN_MS = 1000;
 const EVERY_MS = 60_000;
 
@@ -41,6 +43,8 @@ export class SelfTest {
   /** Each minute; until it has passed, each second. */
   async start(): Promise<void> {
     const { node, facts, clock, log } = this.#options;
+    const startedMs = clock.monotonicMs();
+    let logged: string | undefined;
     let last: string | undefined = 'its call control has just started';
     // The process before this one may have left that all was well.
     facts.put('selfTest', node, { why: last });
@@ -50,8 +54,11 @@ export class SelfTest {
       if (why !== undefined && last === undefined) why = await this.#findFault();
       if (this.#isStopped) return;
       if (why !== last) facts.put('selfTest', node, { why: why ?? null });
-      if (why !== undefined && why !== last) log.warn({ why }, 'the call to ourselves has failed');
       last = why;
+      if (why !== logged && clock.monotonicMs() - startedMs >= STARTING_MS) {
+        if (why !== undefined) log.warn({ why }, 'the call to ourselves has failed');
+        logged = why;
+      }
       await clock.sleep(why === undefined ? EVERY_MS : AGAIN_MS);
     }
   }

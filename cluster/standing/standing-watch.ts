@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { decideStanding, type DrStanding, type Standing } from './decide-standing.js';
+import { decideStanding, ISLAND_MS_MIN, type DrStanding, type Standing } from './decide-standing.js';
 
 export interface StandingWatchOptions {
   /** firmware-config/standing-file.ts */
@@ -104,12 +104,13 @@ export class StandingWatch {
     const { clock, log, askDrSite } = this.#options;
     const { signal } = this.#stopping;
     let logged: Standing | undefined;
-    for (let looks = 0; !signal.aborted; looks += 1) {
+    const startedMs = clock.monotonicMs();
+    while (!signal.aborted) {
       this.#decide(await askDrSite());
       await this.#tell();
       const { standing } = this;
-      // Each node is an island for a moment when all are switched on at once.
-      if (standing !== logged && (standing !== 'island' || looks > 0)) {
+      const isStarting = standing === 'island' && clock.monotonicMs() - startedMs < ISLAND_MS_MIN;
+      if (standing !== logged && !isStarting) {
         log[standing === 'full' ? 'info' : 'error']({}, SENTENCES[standing]);
         logged = standing;
       }

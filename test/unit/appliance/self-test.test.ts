@@ -10,6 +10,7 @@ class Bench {
   readonly clock = new FakeClock();
   /** What the partner reads of it, in order. */
   readonly told: unknown[] = [];
+  readonly logged: string[] = [];
   readonly open = new Set<TonePartyPort>();
   isEngineThere = true;
   hasCopies = true;
@@ -19,7 +20,8 @@ class Bench {
 
   constructor() {
     this.test = new SelfTest({
-      ...{ node: 'a', clock: this.clock, log: openLog({ name: 'test', level: 'silent' }) },
+      ...{ node: 'a', clock: this.clock },
+      log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isEngineThere: () => this.isEngineThere,
       hasCopies: () => this.hasCopies,
       media: {
@@ -60,6 +62,20 @@ spec('the call of a node to itself', (it) => {
     assert.is(bench.told.at(-1), null);
   });
 
+  it('warns nobody of a partner that starts some seconds later, and once of one that stays behind', async () => {
+    const [late, behind] = [new Bench(), new Bench()];
+    for (const bench of [late, behind]) {
+      bench.hasCopies = false;
+      void bench.test.start();
+      await bench.clock.advance(9000);
+      assert.match(String(bench.told.at(-1)), /does not know the calls of the partner/);
+    }
+    late.hasCopies = true;
+    for (const bench of [late, behind]) await bench.clock.advance(30_000);
+    assert.equal(late.logged, []);
+    assert.is(behind.logged.length, 1);
+  });
+
   it('passes when both parties hear each other, and is made again', async () => {
     const bench = new Bench();
     void bench.test.start();
@@ -68,6 +84,7 @@ spec('the call of a node to itself', (it) => {
     bench.isHeard = false;
     await bench.clock.advance(10_000);
     assert.match(String(bench.told.at(-1)), /silent/);
+    assert.match(bench.logged.join(), /silent/);
     bench.isHeard = true;
     await bench.clock.advance(10_000);
     assert.is(bench.told.at(-1), null);

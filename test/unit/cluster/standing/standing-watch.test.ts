@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RealClock } from '../../../../cluster/base/clock.js';
+import { FakeClock, RealClock, type Clock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import type { DrStanding } from '../../../../cluster/standing/decide-standing.js';
 import { answerNodes, askDrSite } from '../../../../cluster/standing/dr-answer.js';
@@ -18,6 +18,9 @@ class Node {
   isPartnerFull = false;
   drSite: DrStanding | undefined;
   hasReported = false;
+  clock: Clock = clock;
+  readonly logged: string[] = [];
+  looks = 0;
 
   private constructor(folder: string) {
     this.file = join(folder, 'standing');
@@ -31,10 +34,14 @@ class Node {
 
   async start(t: TestContext): Promise<StandingWatch> {
     const watch = new StandingWatch({
-      ...{ file: this.file, hasDrSite: true, clock, log },
+      ...{ file: this.file, hasDrSite: true, clock: this.clock },
+      log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isPartnerFull: () => this.isPartnerFull,
       hasReported: () => Promise.resolve(this.hasReported),
-      askDrSite: () => Promise.resolve(this.drSite),
+      askDrSite: () => {
+        this.looks += 1;
+        return Promise.resolve(this.drSite);
+      },
     });
     t.defer(() => {
       watch.stop();
@@ -61,6 +68,19 @@ spec('whether a node is an island', (it) => {
     node.drSite = 'waiting';
     await node.isFull();
     assert.equal([watch.standing, watch.islandSinceWallMs], ['full', null]);
+  });
+
+  it('is an error in the log only when it lasts longer than a site needs to be switched on', async (t) => {
+    const node = await Node.make(t);
+    const time = new FakeClock();
+    node.clock = time;
+    await node.start(t);
+    await time.advance(9000);
+    assert.ok(node.looks > 2);
+    assert.equal(node.logged, []);
+    await time.advance(9000);
+    assert.is(node.logged.length, 1);
+    assert.match(node.logged.join(), /"level":"error".*is an island/);
   });
 
   it('is asked no more after a restart of the process', async (t) => {
