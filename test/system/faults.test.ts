@@ -38,8 +38,6 @@ const EXPECTED: readonly RegExp[] = [
   /^redis-(own|partner)\.log: .*(SYNC|MASTER|Connection with (master|replica)|overcommit)/,
   // The engine says when the partner does not acknowledge its records any more, and when it does again.
   /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner does not hold the records in time)/,
-  // socat does not answer systemd-notify's barrier (docs/adr/0004); the message has arrived.
-  /Failed to invoke barrier|systemd-notify WATCHDOG=1 ended with 1/,
   // The panel asks the panel of each node, and the one that died does not answer.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
   // Call control's link to its partner is cut, and comes back.

@@ -1,11 +1,10 @@
 /**
- * Receives what supervised processes say through NOTIFY_SOCKET (sd_notify(3)). Node has no Unix datagram sockets,
- * so a socat per service receives; its hex dump keeps the boundaries between datagrams, which its plain output
- * loses ("STATUS=x" followed by "READY=1" would become one line).
+ * Receives what supervised processes say through NOTIFY_SOCKET (sd_notify(3)). Node has no Unix datagram sockets, so
+ * systemd-socket-activate opens one for each service, and dd reads it (ADR 4).
  */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { chmod, rm } from 'node:fs/promises';
 import { diesWithParent } from '../shell.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 
@@ -21,29 +20,26 @@ export function parseNotifyMessage(text: string): NotifyMessage {
   return fields;
 }
 
-/**
- * Turns socat's -x dump into datagrams: `> date time  length=N from=A to=B`, then N bytes as ` hh`.
- * Feed it text as it comes; it calls back for each complete datagram.
- */
-export class SocatDumpParser {
+/** systemd takes no longer message. */
+const BLOCK_BYTES = 4096;
+
+/** dd fills each datagram up to a block with zeros: "STATUS=x" and "READY=1" would else become one line. */
+export class BlockReader {
   readonly #onDatagram: (text: string) => void;
-  #pending = '';
+  #pending = Buffer.alloc(0);
 
   constructor(onDatagram: (text: string) => void) {
     this.#onDatagram = onDatagram;
   }
 
-  feed(chunk: string): void {
-    this.#pending += chunk;
-    for (;;) {
-      const header = /> [^\n]*length=(\d+)[^\n]*\n/.exec(this.#pending);
-      if (header === null) return;
-      const body = this.#pending.slice(header.index + header[0].length);
-      // The bytes of one datagram may arrive in several pieces; until all are here nothing is taken.
-      const bytes = new RegExp(`^(?:\\s+[0-9a-f]{2}){${header[1] ?? '0'}}`).exec(body);
-      if (bytes === null) return;
-      this.#pending = body.slice(bytes[0].length);
-      this.#onDatagram(Buffer.from(bytes[0].replaceAll(/\s/g, ''), 'hex').toString('utf8'));
+  /** As it comes; calls back for each whole datagram. */
+  feed(chunk: Buffer): void {
+    this.#pending = Buffer.concat([this.#pending, chunk]);
+    while (this.#pending.length >= BLOCK_BYTES) {
+      const end = this.#pending.subarray(0, BLOCK_BYTES).indexOf(0);
+      const text = this.#pending.toString('utf8', 0, end === -1 ? BLOCK_BYTES : end);
+      this.#pending = this.#pending.subarray(BLOCK_BYTES);
+      this.#onDatagram(text);
     }
   }
 }
@@ -68,14 +64,15 @@ export async function openNotifyReceiver(
 ): Promise<NotifyReceiver> {
   // What a receiver that was killed has left would count as the new one's.
   await rm(socketPath, { force: true });
-  const words = ['socat', '-u', '-x', `UNIX-RECV:${socketPath},mode=666`, 'OPEN:/dev/null'];
+  const read = `exec dd bs=${String(BLOCK_BYTES)} conv=sync <&3`;
+  const words = ['systemd-socket-activate', '--datagram', `--listen=${socketPath}`, 'sh', '-c', read];
   const [program, ...args] = diesWithParent(words);
-  const child: ChildProcess = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
-  const parser = new SocatDumpParser((text) => {
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const reader = new BlockReader((text) => {
     onMessage(parseNotifyMessage(text));
   });
-  child.stderr?.setEncoding('latin1').on('data', (chunk: string) => {
-    parser.feed(chunk);
+  child.stdout.on('data', (chunk: Buffer) => {
+    reader.feed(chunk);
   });
   const ending: { how?: string } = {};
   child.on('error', (error) => (ending.how = error.message));
@@ -83,10 +80,12 @@ export async function openNotifyReceiver(
   for (let waitedMs = 0; !existsSync(socketPath); waitedMs += 5) {
     if (ending.how !== undefined || waitedMs >= OPEN_MS_MAX) {
       child.kill('SIGKILL');
-      throw new Error(`${socketPath} cannot be opened by socat: ${ending.how ?? 'it takes too long'}`);
+      throw new Error(`${socketPath} cannot be opened: ${ending.how ?? 'it takes too long'}`);
     }
     await clock.sleep(5);
   }
+  // Services run as users of their own.
+  await chmod(socketPath, 0o666);
   return {
     socketPath,
     get isOpen() {
