@@ -44,7 +44,7 @@ export class SelfTest {
   async start(): Promise<void> {
     const { node, facts, clock, log } = this.#options;
     const startedMs = clock.monotonicMs();
-    let logged: string | undefined;
+    let warned: string | undefined;
     let last: string | undefined = 'its call control has just started';
     // The process before this one may have left that all was well.
     facts.put('selfTest', node, { why: last });
@@ -54,11 +54,11 @@ export class SelfTest {
       if (why !== undefined && last === undefined) why = await this.#findFault();
       if (this.#isStopped) return;
       if (why !== last) facts.put('selfTest', node, { why: why ?? null });
+      if (clock.monotonicMs() - startedMs >= STARTING_MS) {
+        if (why !== undefined && why !== warned) log.warn({ why }, 'the call to ourselves has failed');
+        warned = why;
+      } else if (why !== undefined && why !== last) log.info({ why }, 'the call to ourselves has to wait');
       last = why;
-      if (why !== logged && clock.monotonicMs() - startedMs >= STARTING_MS) {
-        if (why !== undefined) log.warn({ why }, 'the call to ourselves has failed');
-        logged = why;
-      }
       await clock.sleep(why === undefined ? EVERY_MS : AGAIN_MS);
     }
   }

@@ -15,9 +15,6 @@
  */
 export type Standing = 'full' | 'island' | 'fenced';
 
-/** A shorter time as an island is no trouble: sites that are switched on as a whole need some seconds until the DR site answers. */
-export const ISLAND_MS_MIN = 10_000;
-
 /** What a DR site says of itself: it waits, or it has been promoted and serves the hospital. */
 export type DrStanding = 'waiting' | 'serving';
 

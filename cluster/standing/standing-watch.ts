@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { decideStanding, ISLAND_MS_MIN, type DrStanding, type Standing } from './decide-standing.js';
+import { decideStanding, type DrStanding, type Standing } from './decide-standing.js';
 
 export interface StandingWatchOptions {
   /** firmware-config/standing-file.ts */
@@ -20,6 +20,9 @@ export interface StandingWatchOptions {
 
 /** An island is in a hurry. For so long both sites take calls when the line between them is back after a promotion. */
 const LOOK_EVERY_MS: Readonly<Record<Standing, number>> = { island: 500, fenced: 2000, full: 5000 };
+
+/** When all are switched on at once each node is an island until the DR site has started. The panel's alarm waits as long. */
+const STARTING_MS = 10_000;
 
 const SENTENCES: Readonly<Record<Standing, string>> = {
   full: 'this node may do everything',
@@ -109,7 +112,7 @@ export class StandingWatch {
       this.#decide(await askDrSite());
       await this.#tell();
       const { standing } = this;
-      const isStarting = standing === 'island' && clock.monotonicMs() - startedMs < ISLAND_MS_MIN;
+      const isStarting = standing === 'island' && clock.monotonicMs() - startedMs < STARTING_MS;
       if (standing !== logged && !isStarting) {
         log[standing === 'full' ? 'info' : 'error']({}, SENTENCES[standing]);
         logged = standing;

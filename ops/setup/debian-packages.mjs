@@ -13,7 +13,7 @@ const ALWAYS = [
   'redis-server',
   'keepalived',
   'softhsm2',
-  // For the program systemd-notify; it does not become the machine's init by being installed.
+  // For systemd-notify and systemd-socket-activate; it does not become the machine's init by being installed.
   'systemd',
   'iproute2',
   'nftables',

@@ -1,5 +1,4 @@
 /** What needs a person now, worst first; the pages have a sentence and the next action for each code. Pure. */
-import { ISLAND_MS_MIN } from '../../cluster/standing/decide-standing.js';
 import type {
   Alarm,
   PictureAddress,
@@ -73,6 +72,8 @@ const BACKLOG_MS_MAX = 60_000;
 const ALONE_MS_MIN = 3000;
 /** An election is over by then. */
 const NO_QUORUM_MS_MIN = 3000;
+/** Sites that are switched on as a whole need some seconds until the DR site answers. */
+const ISLAND_MS_MIN = 10_000;
 /** A carrier that does not answer once is asked again after 2 and 4 s. */
 const UNREGISTERED_MS_MIN = 10_000;
 /** For less, callers try again. */

@@ -67,7 +67,7 @@ export async function openNotifyReceiver(
   const read = `exec dd bs=${String(BLOCK_BYTES)} conv=sync <&3`;
   const words = ['systemd-socket-activate', '--datagram', `--listen=${socketPath}`, 'sh', '-c', read];
   const [program, ...args] = diesWithParent(words);
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const reader = new BlockReader((text) => {
     onMessage(parseNotifyMessage(text));
   });
@@ -76,7 +76,9 @@ export async function openNotifyReceiver(
   });
   const ending: { how?: string } = {};
   child.on('error', (error) => (ending.how = error.message));
-  child.on('exit', (code, signal) => (ending.how = String(signal ?? code)));
+  let complaint = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (complaint += text));
+  child.on('close', (code, signal) => (ending.how = `${String(signal ?? code)} ${complaint.trim()}`));
   for (let waitedMs = 0; !existsSync(socketPath); waitedMs += 5) {
     if (ending.how !== undefined || waitedMs >= OPEN_MS_MAX) {
       child.kill('SIGKILL');

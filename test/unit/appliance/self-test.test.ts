@@ -72,8 +72,9 @@ spec('the call of a node to itself', (it) => {
     }
     late.hasCopies = true;
     for (const bench of [late, behind]) await bench.clock.advance(30_000);
-    assert.equal(late.logged, []);
-    assert.is(behind.logged.length, 1);
+    const levelsOf = ({ logged }: Bench): unknown =>
+      logged.map((line) => (JSON.parse(line) as { level: string }).level);
+    assert.equal([late, behind].map(levelsOf), [['info'], ['info', 'warn']]);
   });
 
   it('passes when both parties hear each other, and is made again', async () => {
