@@ -8,12 +8,12 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import { holdMusic } from './melody.js';
-import { allPrompts } from './prompt-catalogue.js';
+import { allPrompts, VOICES } from './prompt-catalogue.js';
 import { readWav, writeWav } from './wav.js';
 
 const clock = new RealClock();
-/** espeak-ng's Mandarin, a little slower than it speaks by itself. */
-const VOICES = { zh: ['cmn', '150'], en: ['en-gb', '150'] } as const;
+/** Slightly slower than espeak-ng's default of 175. */
+const WORDS_PER_MINUTE = '150';
 const FOLDERS = { zh: 'zh-CN', en: 'en' } as const;
 const AT_A_TIME = 4;
 const DEADLINE_MS = 20_000;
@@ -27,9 +27,8 @@ async function isThere(path: string): Promise<boolean> {
 
 /** espeak-ng writes 22 kHz; the telephone has 8. */
 async function speak(language: keyof typeof VOICES, text: string, path: string): Promise<void> {
-  const [voice, speed] = VOICES[language];
   const raw = `${path}.raw.wav`;
-  await runCommand(['espeak-ng', '-v', voice, '-s', speed, '-w', raw, text], {
+  await runCommand(['espeak-ng', '-v', VOICES[language], '-s', WORDS_PER_MINUTE, '-w', raw, text], {
     clock,
     deadlineMs: DEADLINE_MS,
   });

@@ -10,6 +10,12 @@ export interface PromptText {
   readonly en: string;
 }
 
+/**
+ * The espeak-ng voice for each language. Do not use `cmn`: espeak-ng 1.51 converts the characters to pinyin and that voice then
+ * reads the pinyin as English words followed by spoken tone numbers (`espeak-ng -v cmn -x -q 您好` shows it).
+ */
+export const VOICES = { zh: 'cmn-latn-pinyin', en: 'en-gb' } as const;
+
 export const PROMPTS: Readonly<Record<string, PromptText>> = {
   greeting: {
     zh: '您好，这里是医院服务中心，请稍候，正在为您转接。',
