@@ -1225,7 +1225,11 @@ export class CallControl implements SignallingListener, CallHouse {
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void {
     this.#calls.delete(state.callId);
     this.watchers.look();
-    this.#places.delete(state.callId);
+    // An adopted call can end before it is queued again, so the ACD never removes its queue record. A callback request
+    // under the same ID still needs that record.
+    const isQueuedHere = this.queue.entries[state.callId]?.mediaNode === this.#options.node;
+    if (this.#places.delete(state.callId) && !isQueuedHere)
+      this.#options.facts.remove('queueEntry', state.callId);
     this.#options.facts.remove('call', state.callId);
     for (const [legId, call] of this.#legs) if (call.state.callId === state.callId) this.#legs.delete(legId);
     this.seats.callClosed(state.callId);
