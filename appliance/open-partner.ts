@@ -45,6 +45,7 @@ export function openPartner(
   if (partner === undefined) return undefined;
   const link = new NodeLink({
     ...{ own, partner, port: site.ports.callLink, siteKey: makeLinkKey(telephony), clock, log },
+    heartbeatIntervalMs: site.callLink.heartbeatIntervalMs,
     onUp: () => {
       partnerOf().onUp();
     },

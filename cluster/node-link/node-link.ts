@@ -20,6 +20,8 @@ export interface NodeLinkOptions {
   readonly port: number;
   /** Secret of the site, at least 32 bytes; the key of the link is derived from it. */
   readonly siteKey: Buffer;
+  /** The link counts as down after three missed heartbeats. Must be equal on both nodes. Default: 100 ms. */
+  readonly heartbeatIntervalMs?: number;
   readonly clock: Clock;
   readonly log: Log;
   readonly onUp: () => void;
@@ -228,7 +230,7 @@ export class NodeLink {
 
   #keepBeat(): void {
     const { clock } = this.#options;
-    this.#beat = clock.schedule(BEAT_MS, () => {
+    this.#beat = clock.schedule(this.#options.heartbeatIntervalMs ?? BEAT_MS, () => {
       if (this.#isStopped) return;
       if (this.#isUp) {
         if (this.#silentBeats >= SILENT_BEATS_MAX) this.#drop('nothing is heard of it');

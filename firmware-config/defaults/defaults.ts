@@ -31,6 +31,10 @@ export const DEFAULTS = {
     electionTimeoutMs: 300,
     leaderLeaseMs: 300,
   },
+  callLink: {
+    /** The link between the call control processes counts as down after three missed heartbeats. */
+    heartbeatIntervalMs: 100,
+  },
   ports: {
     sip: 5060,
     sipTls: 5061,

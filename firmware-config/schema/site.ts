@@ -80,6 +80,10 @@ export const SiteDocumentSchema = Type.Object(
       },
       { ...strict, default: {} },
     ),
+    callLink: Type.Object(
+      { heartbeatIntervalMs: milliseconds(100, 1000, DEFAULTS.callLink.heartbeatIntervalMs) },
+      { ...strict, default: {} },
+    ),
     ports: Type.Object(
       {
         sip: port(DEFAULTS.ports.sip),
