@@ -4,6 +4,8 @@
  * Invariant: whatever happens to this process, nothing of the box outlives it but named namespaces and the state
  * folder, which the next start removes (leftovers.ts). Never touches a host interface, firewall rule or sysctl.
  */
+import { existsSync } from 'node:fs';
+import { cp, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { RpcParams } from '../../cluster/base/local-rpc.js';
@@ -16,12 +18,13 @@ import { parseRouting } from '../../firmware-config/parse-routing.js';
 import { parseTelephony } from '../../firmware-config/parse-telephony.js';
 import type { CallDocuments } from '../../firmware-config/render/render-node.js';
 import { findPartner, type Site } from '../../firmware-config/site-nodes.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
 import { getSpace, planBox, type BoxPlan } from './box-plan.js';
 import { claimBox, releaseBox } from './leftovers.js';
 import type { MachineInspection } from './machine/inspection.js';
+import { machineLayout } from './machine/machine-layout.js';
 import { Machine, type MachineStatus } from './machine/machine.js';
 import type { ServiceReport } from './machine/supervisor.js';
 import { NetworkFaults, type NetworkFaultStatus, type PartitionOptions } from './network-faults.js';
@@ -46,6 +49,8 @@ export interface BoxOptions {
   readonly rqlitedMajor?: number;
   /** Host interface that the box will be attached to (attach.ts); no two boxes have the same. */
   readonly attach?: string;
+  /** If set, `stop` copies each node's logs to `<logArchive>/<boxId>/<node>` before it deletes them. */
+  readonly logArchive?: string | undefined;
   /** Called for whatever a person should see: one sentence. */
   readonly say: (sentence: string) => void;
 }
@@ -141,6 +146,7 @@ export class Box {
     if (!this.#isClaimed) return;
     await this.cutPower();
     await this.network.close();
+    await this.#archiveLogs();
     await releaseBox(this.#options.boxId, this.#options.clock);
     this.#isClaimed = false;
   }
@@ -364,6 +370,19 @@ export class Box {
       await clock.sleep(50);
     }
     throw opsErrors.LAB_NO_OWNER({ home, seconds: SETTLE_MS_MAX / 1000, seen });
+  }
+
+  async #archiveLogs(): Promise<void> {
+    const { boxId, logArchive, say } = this.#options;
+    if (logArchive === undefined) return;
+    try {
+      for (const name of await readdir(this.stateFolder)) {
+        const { logs } = machineLayout(`${this.stateFolder}/${name}`);
+        if (existsSync(logs)) await cp(logs, `${logArchive}/${boxId}/${name}`, { recursive: true });
+      }
+    } catch (error) {
+      say(`could not copy the logs to ${logArchive}: ${describeErrorChain(error)}`);
+    }
   }
 
   #get(nodeId: string): Machine {

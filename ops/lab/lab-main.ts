@@ -47,7 +47,7 @@ async function start(words: readonly string[]): Promise<void> {
   const { parseSite } = await import('../../firmware-config/parse-site.js');
   const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');
   const { runStart } = await import('./command/run-start.js');
-  const { RQLITED } = process.env;
+  const { RQLITED, WARDLINE_LOG_ARCHIVE } = process.env;
   const isNamed = RQLITED !== undefined && RQLITED !== '';
   const rqlited = findRqlited(RQLITED, projectRoot);
   await runStart({
@@ -58,6 +58,7 @@ async function start(words: readonly string[]): Promise<void> {
     ...(isNamed ? { rqlitedMajor: await readRqlitedMajor(rqlited, clock) } : {}),
     nodeProgram: process.execPath,
     projectRoot,
+    logArchive: WARDLINE_LOG_ARCHIVE,
     clock,
     stop,
     print,

@@ -11,7 +11,7 @@ import { SetupProblem } from './problem.mjs';
  * @property {boolean} tellsSteps true: says what was found in order too; else only what had to be done
  */
 
-const SUITES = ['unit', 'contract', 'sim', 'system', 'browser'];
+const TEST_RUNNER = 'dist/test/support/run.js';
 const LAB = 'dist/ops/lab/lab-main.js';
 const BENCH = 'dist/test/bench/bench-main.js';
 
@@ -25,8 +25,15 @@ const COMMANDS = {
     tellsSteps: true,
   }),
   test: (args) => ({
-    main: 'dist/test/support/run.js',
-    args: args[0] === undefined || args[0].startsWith('-') ? [...SUITES, ...args] : args,
+    main: TEST_RUNNER,
+    args,
+    startsBox: true,
+    isTest: true,
+    tellsSteps: true,
+  }),
+  'test:faults': (args) => ({
+    main: TEST_RUNNER,
+    args: ['--faults', ...args],
     startsBox: true,
     isTest: true,
     tellsSteps: true,

@@ -28,6 +28,7 @@ import { openCallRecords, type CallRecordParts } from '../support/store/open-cal
 import { makeFolder } from '../support/store/make-folder.js';
 import { Rqlited, startRqlited, startRqlitedGroup } from '../support/store/rqlited-group.js';
 import { waitFor } from '../support/wait.js';
+import { findFreePortRange } from '../support/free-port.js';
 
 const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });
@@ -386,7 +387,7 @@ async function readAll(client: RqliteClient): Promise<ReadonlyMap<string, readon
 
 spec('call records while things break', { deadlineMs: 180_000 }, (it) => {
   it('all arrive once when rqlited was away for the whole run: 10,000 entries', async (t) => {
-    const rqlited = new Rqlited(t, 'a', t.rng.integer(20_000, 29_000));
+    const rqlited = new Rqlited(t, 'a', await findFreePortRange(2));
     const parts = await openParts(t, rqlited.client);
     const { records, writer, outbox } = parts;
     let longestPutMs = 0;

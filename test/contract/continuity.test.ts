@@ -1,193 +1,26 @@
 /** The engine's continuity port, as a contract: the same sentences for the fake and for real Redis. */
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ContinuityPort } from '../../appliance/sip-engine/continuity/continuity-port.js';
-import { RealClock } from '../../cluster/base/clock.js';
-import { openLog } from '../../cluster/base/log.js';
 import { KeptCopy } from '../../cluster/live-state/kept-copy.js';
 import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
-import { RedisContinuity, type RedisContinuityOptions } from '../../cluster/live-state/redis-continuity.js';
-import { FakeContinuity } from '../support/fakes/fake-continuity.js';
+import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
-
-const clock = new RealClock();
-const log = openLog({ name: 'test', level: 'silent' });
-/** What a wait may take longer on a machine where others work: far below the 130 ms of a WAIT's own time-out. */
-const SLACK_MS = 60;
-/** A call that does not wait at all, on such a machine. */
-const UNASKED_MS_MAX = 25;
-
-/** Two nodes' ports, and what can happen to the live state of the first. */
-interface Pair {
-  readonly a: ContinuityPort;
-  readonly b: ContinuityPort;
-  readonly endOwnOfA: () => Promise<void>;
-  readonly restartOwnOfAEmpty: () => Promise<void>;
-}
-
-function placesOf(ownPort: number, partnerPort: number) {
-  const host = '127.0.0.1';
-  return { own: { host, port: ownPort }, partner: { host, port: partnerPort } };
-}
-
-async function openFakes(): Promise<Pair> {
-  const [a, b] = FakeContinuity.pair(clock);
-  return {
-    a,
-    b,
-    endOwnOfA: async () => a.setState('away'),
-    restartOwnOfAEmpty: async () => a.restartEmpty(),
-  };
-}
-
-/** One Redis on loopback, which can be ended, begun again and stopped as if it hung. */
-class TestRedis {
-  readonly port: number;
-  readonly #words: readonly string[];
-  #child: ChildProcess | undefined;
-
-  constructor(port: number, folder: string, words: readonly string[]) {
-    this.port = port;
-    const common = ['--bind', '127.0.0.1', '--dir', folder, '--save', '', '--repl-diskless-sync-delay', '0'];
-    const copy = ['--repl-diskless-load', 'swapdb', '--repl-ping-replica-period', '1'];
-    this.#words = ['--port', String(port), ...common, ...copy, ...words];
-  }
-
-  begin(): void {
-    this.#child = spawn('redis-server', this.#words, { stdio: 'ignore' });
-  }
-
-  async end(): Promise<void> {
-    const child = this.#child;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = once(child, 'exit');
-    child.kill('SIGKILL');
-    await ended;
-  }
-
-  hang(): void {
-    this.#child?.kill('SIGSTOP');
-  }
-
-  goOn(): void {
-    this.#child?.kill('SIGCONT');
-  }
-}
-
-/** A relay to a Redis: what is sent while it holds arrives when it lets go, though the sender has gone meanwhile. */
-async function openSlowLine(
-  t: TestContext,
-  redisPort: number,
-): Promise<{ readonly port: number; readonly hold: () => void; readonly release: () => Promise<void> }> {
-  const links: { readonly near: Socket; readonly far: Socket; held: Buffer[] | undefined }[] = [];
-  const server = createServer((near) => {
-    const far = connect(redisPort, '127.0.0.1');
-    const link: (typeof links)[number] = { near, far, held: undefined };
-    links.push(link);
-    near.on('data', (bytes) => (link.held === undefined ? far.write(bytes) : link.held.push(bytes)));
-    far.on('data', (bytes) => near.write(bytes));
-    for (const end of [near, far]) end.on('error', () => {});
-  });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  t.defer(() => {
-    server.close();
-    for (const { near, far } of links) for (const end of [near, far]) end.destroy();
-  });
-  return {
-    port: (server.address() as AddressInfo).port,
-    hold: () => {
-      for (const link of links) link.held = [];
-    },
-    release: async () => {
-      for (const { far, held = [] } of links) if (!far.destroyed) far.write(Buffer.concat(held));
-      await clock.sleep(20);
-    },
-  };
-}
-
-interface RedisPair extends Pair {
-  readonly a: RedisContinuity;
-  readonly b: RedisContinuity;
-  readonly ownOfA: TestRedis;
-  /** At node B. */
-  readonly replicaOfA: TestRedis;
-}
-
-interface RigOptions {
-  readonly own?: readonly string[];
-  readonly replica?: readonly string[];
-  readonly continuity?: Partial<RedisContinuityOptions>;
-}
-
-/** A's own Redis and its replica at B are real; the other two of a site are not needed: B's port reads the replica. */
-async function openRedis(t: TestContext, options: RigOptions = {}): Promise<RedisPair> {
-  const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-  t.defer(() => rm(folder, { recursive: true, force: true }));
-  const base = t.rng.integer(20_000, 29_000);
-  const begin = async (port: number, words: readonly string[]): Promise<TestRedis> => {
-    await mkdir(join(folder, String(port)));
-    const redis = new TestRedis(port, join(folder, String(port)), words);
-    redis.begin();
-    t.defer(() => redis.end());
-    return redis;
-  };
-  const ownOfA = await begin(base, options.own ?? []);
-  const replica = ['--replicaof', '127.0.0.1', String(base), ...(options.replica ?? [])];
-  const replicaOfA = await begin(base + 1, replica);
-  const open = async (ownPort: number, partnerPort: number): Promise<RedisContinuity> => {
-    const common = { ...placesOf(ownPort, partnerPort), clock, log };
-    const continuity = new RedisContinuity({ ...common, ...options.continuity });
-    t.defer(() => continuity.close());
-    await continuity.open();
-    return continuity;
-  };
-  const a = await open(ownOfA.port, replicaOfA.port);
-  const b = await open(replicaOfA.port, replicaOfA.port);
-  return {
-    a,
-    b,
-    ownOfA,
-    replicaOfA,
-    endOwnOfA: () => ownOfA.end(),
-    restartOwnOfAEmpty: async () => {
-      await ownOfA.end();
-      ownOfA.begin();
-    },
-  };
-}
-
-async function whenState(port: ContinuityPort, state: ReturnType<ContinuityPort['state']>): Promise<void> {
-  await waitFor(`the port is ${state}`, () => port.state() === state || notYet(port.state()), {
-    deadlineMs: 10_000,
-  });
-}
-
-async function readAsObject(read: ReturnType<ContinuityPort['readOwn']>): Promise<Record<string, string>> {
-  return Object.fromEntries((await read).map(({ key, record }) => [key, record]));
-}
-
-async function whenPartnerReads(port: ContinuityPort, wanted: Record<string, string>): Promise<void> {
-  await waitFor('the partner reads it', async () => {
-    const seen = await readAsObject(port.readPartner('a1'));
-    return JSON.stringify(sorted(seen)) === JSON.stringify(sorted(wanted)) || notYet(seen);
-  });
-}
-
-function sorted(records: Record<string, string>): [string, string][] {
-  return Object.entries(records).sort(([left], [right]) => (left < right ? -1 : 1));
-}
-
-async function measureWait(port: ContinuityPort): Promise<{ outcome: string; tookMs: number }> {
-  const startMs = clock.monotonicMs();
-  const outcome = await port.whenHeld(30);
-  return { outcome, tookMs: clock.monotonicMs() - startMs };
-}
+import {
+  clock,
+  log,
+  type Pair,
+  openFakes,
+  TestRedis,
+  openRedis,
+  placesOf,
+  whenState,
+  readAsObject,
+  whenPartnerReads,
+} from '../support/continuity-pair.js';
+import { findFreePortRange } from '../support/free-port.js';
 
 const IMPLEMENTATIONS: readonly (readonly [string, (t: TestContext) => Promise<Pair>])[] = [
   ['fake', openFakes],
@@ -318,127 +151,6 @@ spec('continuity and changes that nobody waits for', { deadlineMs: 30_000 }, (it
   });
 });
 
-spec('continuity with a partner that stops', { deadlineMs: 30_000 }, (it) => {
-  it('waits twice for 30 ms, then not at all, and again once it goes on', async (t) => {
-    const { a, b, replicaOfA } = await openRedis(t);
-    await whenState(a, 'paired');
-    const states: string[] = [];
-    a.onState((state) => states.push(state));
-    replicaOfA.hang();
-    const waits = [];
-    for (let count = 0; count < 6; count += 1) {
-      a.put('a1', `dialog-${String(count)}`, 'kept');
-      waits.push(await measureWait(a));
-    }
-    assert.equal([...new Set(waits.map(({ outcome }) => outcome))], ['alone']);
-    for (const { tookMs } of waits.slice(0, 2)) {
-      assert.ok(tookMs >= 29 && tookMs < 30 + SLACK_MS, `waited ${String(tookMs)} ms`);
-    }
-    for (const { tookMs } of waits.slice(2))
-      assert.ok(tookMs < UNASKED_MS_MAX, `waited ${String(tookMs)} ms`);
-    assert.is(a.state(), 'alone');
-    assert.equal([a.counters().misses, a.counters().unasked], [2, 4]);
-    await waitFor('the own Redis has them all the same', async () => {
-      const own = await a.readOwn('a1');
-      return own.length === 6 || notYet(own.length);
-    });
-    replicaOfA.goOn();
-    await whenState(a, 'paired');
-    assert.equal(states, ['alone', 'paired']);
-    a.put('a1', 'dialog-6', 'kept');
-    assert.is(await a.whenHeld(5_000), 'ack');
-    assert.is((await b.readPartner('a1')).length, 7);
-  });
-
-  it('lets all calls go that wait at the same time, after their own deadlines or the second miss', async (t) => {
-    const { a, replicaOfA } = await openRedis(t);
-    await whenState(a, 'paired');
-    replicaOfA.hang();
-    const startMs = clock.monotonicMs();
-    const outcomes = await Promise.all(
-      Array.from({ length: 200 }, async (_, index) => {
-        if (index >= 100) await clock.sleep(10);
-        a.put('a1', `dialog-${String(index)}`, 'kept');
-        return a.whenHeld(index % 2 === 0 ? 30 : 150);
-      }),
-    );
-    const tookMs = clock.monotonicMs() - startMs;
-    assert.is(outcomes.filter((outcome) => outcome === 'alone').length, 200);
-    assert.ok(tookMs < 41 + SLACK_MS, `the last one went after ${String(tookMs)} ms`);
-    assert.is(a.counters().misses, 2);
-  });
-});
-
-spec('continuity with an own Redis that hangs', { deadlineMs: 30_000 }, (it) => {
-  it('never makes a call wait longer than twice 30 ms, and loses nothing', async (t) => {
-    const { a, b, ownOfA } = await openRedis(t);
-    await whenState(a, 'paired');
-    let resets = 0;
-    a.onReset(() => {
-      resets += 1;
-    });
-    ownOfA.hang();
-    const waits = [];
-    for (let count = 0; count < 40; count += 1) {
-      const startMs = clock.monotonicMs();
-      a.put('a1', 'dialog-1', `revision ${String(count)}`);
-      a.put('a1', `dialog-${String(count)}-gone`, 'kept');
-      a.remove('a1', `dialog-${String(count)}-gone`);
-      assert.ok(clock.monotonicMs() - startMs < UNASKED_MS_MAX);
-      waits.push((await measureWait(a)).tookMs);
-      await clock.sleep(20);
-    }
-    for (const tookMs of waits.slice(0, 2)) assert.ok(tookMs < 30 + SLACK_MS, `waited ${String(tookMs)} ms`);
-    for (const tookMs of waits.slice(2)) assert.ok(tookMs < UNASKED_MS_MAX, `waited ${String(tookMs)} ms`);
-    await whenState(a, 'away');
-    ownOfA.goOn();
-    await whenState(a, 'paired');
-    await whenPartnerReads(b, { 'dialog-1': 'revision 39' });
-    assert.is(resets, 0);
-  });
-
-  it('the newest records win, also over those sent on a connection that was given up', async (t) => {
-    const { a: direct, b, ownOfA, replicaOfA } = await openRedis(t);
-    await whenState(direct, 'paired');
-    const line = await openSlowLine(t, ownOfA.port);
-    const ports = placesOf(line.port, replicaOfA.port);
-    const a = new RedisContinuity({ ...ports, clock, log });
-    t.defer(() => a.close());
-    await a.open();
-    await whenState(a, 'paired');
-    line.hold();
-    a.put('a1', 'dialog-1', 'old');
-    // After three silences of 500 ms the connection is made anew.
-    await whenState(a, 'away');
-    a.put('a1', 'dialog-1', 'new');
-    await whenPartnerReads(b, { 'dialog-1': 'new' });
-    await line.release();
-    a.put('a1', 'dialog-2', 'after');
-    await whenPartnerReads(b, { 'dialog-1': 'new', 'dialog-2': 'after' });
-  });
-
-  it('drops what is too much to keep, and has everything put again', async (t) => {
-    const { a, b, ownOfA } = await openRedis(t, { continuity: { unsentSizeMax: 2_000 } });
-    await whenState(a, 'paired');
-    a.onReset(() => {
-      a.put('a1', 'dialog-1', 'again');
-    });
-    a.put('a1', 'dialog-1', 'once');
-    a.put('a1', 'ends meanwhile', 'once');
-    assert.is(await a.whenHeld(5_000), 'ack');
-    ownOfA.hang();
-    a.put('a1', 'dialog-1', 'twice');
-    await whenState(a, 'away');
-    a.remove('a1', 'ends meanwhile');
-    a.put('a1', 'dialog-2', 'x'.repeat(3_000));
-    a.put('a1', 'dialog-3', 'ignored');
-    assert.equal([a.counters().drops, a.counters().ignored], [1, 1]);
-    ownOfA.goOn();
-    await whenPartnerReads(b, { 'dialog-1': 'again' });
-    assert.is(a.counters().resets, 1);
-  });
-});
-
 spec('continuity with an own Redis that is restarted', { deadlineMs: 30_000 }, (it) => {
   it('removes what ended while it was away, although its log brings it back', async (t) => {
     const own = ['--appendonly', 'yes', '--appendfsync', 'no'];
@@ -494,7 +206,7 @@ spec('continuity with a Redis that is not open to all', { deadlineMs: 30_000 }, 
     const names = ['-subj', '/CN=live-state', '-addext', 'subjectAltName=IP:127.0.0.1'];
     execFileSync('openssl', [...newCert, ...names, '-keyout', key, '-out', cert], { stdio: 'ignore' });
     const files = ['--tls-cert-file', cert, '--tls-key-file', key, '--tls-ca-cert-file', cert];
-    const port = t.rng.integer(30_000, 31_000);
+    const port = await findFreePortRange(1);
     const words = [...files, '--tls-port', String(port), '--tls-auth-clients', 'no'];
     const redis = new TestRedis(0, folder, words);
     redis.begin();

@@ -1,5 +1,5 @@
 /**
- * Live state as another release has written it. `facts-of-main` is what node a had of its calls in test/system/takeover
+ * Live state as another release has written it. `facts-of-main` is what node a had of its calls in test/faults/takeover
  * when it died, recorded before facts had versions: whoever changes their shape sees here whether a partner of one release
  * before can still be taken over. The next release is invented.
  */

@@ -18,6 +18,7 @@ import { diesWithParent, inNamespace, run } from '../../ops/lab/shell.js';
 import { parseExampleCalls } from '../support/example-calls.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
+import { archiveOutput } from '../support/daemon-logs.js';
 
 const clock = new RealClock();
 const site = parseSite(exampleSite());
@@ -52,7 +53,7 @@ function overTls(key: string, certificate: string): string[] {
 async function startRedis(id: 'a' | 'b', which: 'own' | 'partner'): Promise<ChildProcess> {
   await mkdir(`${folder}/${id}/live-state/${which}`, { recursive: true });
   const words = diesWithParent(inNamespace(space, ['redis-server', `${folder}/${id}/redis-${which}.conf`]));
-  return spawn(words[0], words.slice(1), { stdio: 'ignore' });
+  return archiveOutput(spawn(words[0], words.slice(1)), 'redis');
 }
 
 async function end(redis: ChildProcess): Promise<void> {

@@ -11,6 +11,8 @@ import type { OwnershipFactsPort } from '../../cluster/ownership/ownership-facts
 import { FakeOwnershipFacts } from '../support/fakes/fake-ownership-facts.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
+import { archiveOutput } from '../support/daemon-logs.js';
+import { findFreePortRange } from '../support/free-port.js';
 
 /** Two nodes' ports, a way to end the first one's live state, and a way to begin it again, empty. */
 interface Pair {
@@ -46,14 +48,15 @@ async function openRedis(
 ): Promise<Pair & { readonly a: RedisOwnershipFacts; readonly hangOwnOfA: () => () => void }> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true, force: true }));
-  const base = t.rng.integer(20_000, 29_000);
+  const base = await findFreePortRange(4);
   const children = new Map<number, ChildProcess>();
   const begin = (port: number, of?: number): (() => Promise<void>) => {
     const replica = of === undefined ? [] : ['--replicaof', '127.0.0.1', String(of)];
     const words = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder];
-    const child = spawn('redis-server', [...words, '--repl-diskless-sync-delay', '0', ...replica], {
-      stdio: 'ignore',
-    });
+    const child = archiveOutput(
+      spawn('redis-server', [...words, '--repl-diskless-sync-delay', '0', ...replica]),
+      'redis',
+    );
     const end = async (): Promise<void> => {
       if (child.exitCode !== null || child.signalCode !== null) return;
       const ended = once(child, 'exit');

@@ -7,6 +7,8 @@ import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
 import { RelayRecords } from '../../cluster/live-state/relay-records.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
+import { archiveOutput } from '../support/daemon-logs.js';
+import { findFreePortRange } from '../support/free-port.js';
 
 const DATABASE = 2;
 
@@ -20,9 +22,9 @@ interface Place {
 }
 
 async function open(t: TestContext): Promise<Place> {
-  const port = t.rng.integer(20_000, 29_000);
+  const port = await findFreePortRange(1);
   const words = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--notify-keyspace-events'];
-  const redis = spawn('redis-server', [...words, 'KEA'], { stdio: 'ignore' });
+  const redis = archiveOutput(spawn('redis-server', [...words, 'KEA']), 'redis');
   t.defer(async () => {
     redis.kill('SIGKILL');
     await once(redis, 'exit');

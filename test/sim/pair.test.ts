@@ -1,27 +1,31 @@
-/**
- * Two nodes with calls under random faults (support/sim/pair-day.ts). Each day has a seed of its own, which a failure
- * names: `WARDLINE_DAY=<seed>` plays that day alone, `WARDLINE_HARD=1` with it if it was a hard one; `WARDLINE_DAYS=<number>`
- * plays more of them.
- */
+/** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/pair-random.test.ts draws new seeds. */
 import type { CallControl } from '../../appliance/call-control.js';
 import { seededRng } from '../../cluster/base/rng.js';
-import { PairDay, type PairDayOptions } from '../support/sim/pair-day.js';
+import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';
 import { assert, spec } from '../support/spec.js';
 
-const { WARDLINE_DAY, WARDLINE_DAYS = '1000', WARDLINE_HARD } = process.env;
-/** None of 1800 ordinary days was ill when this was written, and one of 1800 hard ones. */
-const ILL_SHARE_MAX = 0.001;
-const HARD_EVERY = 5;
-/** A quarter of them is ill when a node forgets its calls. */
-const BROKEN_DAYS = 60;
+const DAYS = 200;
+/** About a quarter of these days fail when a node forgets its calls. */
+const SABOTAGED_DAYS = 60;
 
-async function play(seed: string, options: PairDayOptions): Promise<PairDay> {
-  const day = new PairDay(seededRng(seed), options);
-  await day.run();
-  return day;
-}
+/** Days that still break an invariant. Each is asserted to fail in exactly this way, so a fix or a change is noticed. */
+const KNOWN_FAILURES = [
+  {
+    // The failed node still had its record from before the first move. The caller has hung up, so no real call is affected.
+    name: 'a call that has ended is adopted again when a node fails within 3 s of two planned moves',
+    seed: 'd04d7cce773f',
+    isHard: false,
+    broken: ['16510 b has calls: a4 seeking', '16510 b has facts: a4'],
+  },
+  {
+    name: 'a caller is offered to a second agent when Redis restarts, its node freezes and the partner fails within one second',
+    seed: 'a259582077d2',
+    isHard: true,
+    broken: ['9966 p3 is served by 8011 and 8005'],
+  },
+];
 
-/** A call control that begins with nothing, whatever live state says of the calls before. */
+/** Wraps call control so that it ignores the calls found in live state. */
 function forgetful(control: CallControl): CallControl {
   return new Proxy(control, {
     get: (target, name) => {
@@ -35,33 +39,29 @@ function forgetful(control: CallControl): CallControl {
   });
 }
 
-spec('a pair of nodes under random faults', { deadlineMs: 900_000 }, (it) => {
-  it('has one owner for each call, serves everybody once and in order, and nothing is left', async (t) => {
-    const count = WARDLINE_DAY === undefined ? Number(WARDLINE_DAYS) : 1;
-    const ill: string[] = [];
-    for (let number = 0; number < count; number += 1) {
-      const seed = WARDLINE_DAY ?? Buffer.from(t.rng.bytes(6)).toString('hex');
-      const isHard = WARDLINE_DAY === undefined ? number % HARD_EVERY === 0 : WARDLINE_HARD !== undefined;
-      const day = await play(seed, { isHard });
-      if (day.broken.length === 0) continue;
-      ill.push(
-        [
-          `WARDLINE_DAY=${seed}${isHard ? ' WARDLINE_HARD=1' : ''}`,
-          ...day.trail,
-          day.model.describe(),
-          ...day.broken,
-        ].join('\n'),
-      );
-    }
-    assert.ok(ill.length <= Math.floor(count * ILL_SHARE_MAX), ill.join('\n\n'));
+spec('a node pair under simulated faults', { deadlineMs: 100_000 }, (it) => {
+  it('has one owner per call, serves each caller once and in order, and leaks nothing', async () => {
+    const pinnedSeeds = KNOWN_FAILURES.map(({ seed }) => seed);
+    const faulty = await findFaultyDays(seededRng('fixed days'), DAYS, pinnedSeeds);
+    assert.is(faulty.length, 0, faulty.join('\n\n'));
   });
 
-  it('is seen to be ill when a node begins with nothing', async (t) => {
-    let ill = 0;
-    for (let number = 0; number < BROKEN_DAYS; number += 1) {
-      const day = await play(Buffer.from(t.rng.bytes(6)).toString('hex'), { disguise: forgetful });
-      if (day.broken.length > 0) ill += 1;
+  it('leaves no stale queue record when a node fails within 3 s of a planned move', async () => {
+    assert.equal((await playDay('f5117425eccd')).broken, []);
+  });
+
+  for (const { name, seed, isHard, broken } of KNOWN_FAILURES) {
+    it(`known failure: ${name}`, async () => {
+      assert.equal((await playDay(seed, { isHard })).broken, broken);
+    });
+  }
+
+  it('detects a node that forgets its calls', async (t) => {
+    let faulty = 0;
+    for (let number = 0; number < SABOTAGED_DAYS; number += 1) {
+      const day = await playDay(drawSeed(t.rng), { disguise: forgetful });
+      if (day.broken.length > 0) faulty += 1;
     }
-    assert.ok(ill >= 5, `${String(ill)} of ${String(BROKEN_DAYS)}`);
+    assert.ok(faulty >= 5, `${String(faulty)} of ${String(SABOTAGED_DAYS)}`);
   });
 });

@@ -1,8 +1,8 @@
 /**
- * Runs one compiled test file in a process and a process group of its own.
+ * Runs one compiled test file in its own process and process group.
  *
- * A file that has to stop gets SIGTERM first, itself only: spec.ts then fails the running test and runs its
- * clean-ups, which may need the processes of the group. What is still there after the grace is killed, all of it.
+ * To stop a file, only its own process gets SIGTERM: spec.ts then fails the current test and runs the clean-ups, which may
+ * need the other processes in the group. After a grace period the whole group is killed.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import type { FileEnd } from './run-verdict.js';
 import { parseFileResult } from './test-result.js';
 
 const STOP_GRACE_MS = 5_000;
-/** Children that were told to end may take this long after their parent. */
+/** Time that child processes get to exit after the test process has exited. */
 const GROUP_GRACE_MS = 1_000;
 const GROUP_POLL_MS = 50;
 const OUTPUT_CHARACTERS_MAX = 400_000;
@@ -22,7 +22,7 @@ const OUTPUT_CHARACTERS_MAX = 400_000;
 export interface RunFileOptions {
   readonly projectRoot: string;
   readonly environment: NodeJS.ProcessEnv;
-  /** Aborted with a sentence when the whole run has to stop. */
+  /** Aborted, with the reason as text, when the whole run must stop. */
   readonly stop: AbortSignal;
   /** For tests of this module; default 5 s. */
   readonly stopGraceMs?: number;
@@ -33,7 +33,7 @@ interface Exit {
   readonly signal: string | null;
 }
 
-/** The end of a long output is what tells why. */
+/** Keeps the end of a long output, because the failure is reported there. */
 function outputText(path: string): string {
   const text = readFileSync(path, 'utf8');
   const cut = text.length - OUTPUT_CHARACTERS_MAX;
@@ -49,7 +49,7 @@ function exited(child: ChildProcess): Promise<Exit> {
   });
 }
 
-/** Stops `child` at its deadline or with the run. @returns what to call once it has ended: why it was stopped */
+/** Stops `child` at its deadline or with the run. @returns A function to call after the exit; it returns the reason for stopping, if any. */
 function guard(child: ChildProcess, timeoutMs: number, options: RunFileOptions): () => string | undefined {
   let reason: string | undefined;
   let killTimer: NodeJS.Timeout | undefined;
@@ -78,7 +78,7 @@ function guard(child: ChildProcess, timeoutMs: number, options: RunFileOptions):
   };
 }
 
-/** Ends what the file left in its group. @returns the command lines of what had to be killed */
+/** Kills the processes left in the group. @returns Their command lines. */
 async function emptyGroup(groupId: number): Promise<string[]> {
   const deadlineMs = performance.now() + GROUP_GRACE_MS;
   let members = livingGroupMembers(groupId);
@@ -95,7 +95,8 @@ async function runIn(folder: string, file: PlannedFile, options: RunFileOptions)
   const outputPath = join(folder, 'output.txt');
   const output = openSync(outputPath, 'w');
   const startMs = performance.now();
-  const child = spawn(process.execPath, ['--enable-source-maps', join(options.projectRoot, file.compiled)], {
+  const args = ['--enable-source-maps', join(options.projectRoot, file.compiled), ...file.args];
+  const child = spawn(process.execPath, args, {
     cwd: options.projectRoot,
     env: { ...options.environment, WARDLINE_TEST_RESULT: resultPath },
     // A file, not a pipe: a pipe stays open as long as any grandchild lives.

@@ -1,33 +1,40 @@
-/** The arguments of the test runner. Pure. */
+/** Parses the command line of the test runner. Pure. */
 import { parseArgs } from 'node:util';
 import { parseSlowness } from './slowness.js';
 
 export interface RunOptions {
-  /** Folders below test/, in the order in which they run; empty means all. */
-  readonly suites: readonly string[];
-  /** A file runs when its path contains one of these; empty means all. */
-  readonly filters: readonly string[];
+  /** True for `npm run test:faults`, which runs `test/faults`; false for `npm test`, which runs everything else. */
+  readonly isFaults: boolean;
+  /** A file runs when its path contains one of these words. Empty selects every file. */
+  readonly words: readonly string[];
   readonly junitPath: string | undefined;
-  /** Milliseconds for every file; undefined means the default of its suite. */
+  /** Timeout per file in milliseconds. Undefined selects the default for the kind of file. */
   readonly timeoutMs: number | undefined;
+  /** Factor applied to every test deadline. */
   readonly slowness: number;
-  /** Files at once in the suites that allow it. */
+  /** Number of files that may run in parallel. */
   readonly jobs: number;
+  /** Undefined gives each file a new random seed. */
   readonly seed: string | undefined;
-  /** The project; undefined means the one the runner belongs to. */
+  /** Project folder. Undefined selects the project that contains the runner. */
   readonly root: string | undefined;
 }
 
 export class UsageError extends Error {}
 
-export const RUN_USAGE = `Usage: run.js [suite...] [options]
-  suite            unit, contract, sim, system, ... (a folder below test/); default: all
-  --filter TEXT    only files whose path contains TEXT (may be given several times)
+/** `npm test` draws the same random numbers on every run. */
+const FIXED_SEED = 'wardline';
+/** In `npm test` a deadline only catches a hang, so it is generous enough for a busy machine. */
+const RELAXED_SLOWNESS = '3';
+
+export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
+       npm run test:faults -- [WORD...] [options]
+  WORD             run only the files whose path contains WORD; default: all
   --junit FILE     also write the result as JUnit XML
-  --timeout S      seconds per file instead of 120 (300 for suites that run alone)
-  --jobs N         files at once; default: the number of cores
-  --seed TEXT      the seed of all random numbers; default: a new one per file, printed when a test fails
-  --root FOLDER    the project; default: the one this runner belongs to`;
+  --timeout S      seconds per file; default: 120, or 300 for files that run alone
+  --jobs N         files to run in parallel; default: the number of cores
+  --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:faults
+  --root FOLDER    project folder; default: the one that contains this runner`;
 
 function wholeNumber(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
@@ -37,7 +44,7 @@ function wholeNumber(option: string, text: string | undefined): number | undefin
 }
 
 const OPTIONS = {
-  filter: { type: 'string', multiple: true },
+  faults: { type: 'boolean', default: false },
   junit: { type: 'string' },
   timeout: { type: 'string' },
   jobs: { type: 'string' },
@@ -54,8 +61,8 @@ function parsed(args: readonly string[]) {
 }
 
 /**
- * @param environment WARDLINE_TEST_TIMEOUT (seconds per file) and WARDLINE_TEST_SLOWNESS are read
- * @throws UsageError for anything that is not understood
+ * @param environment Supplies WARDLINE_TEST_TIMEOUT (seconds per file), WARDLINE_TEST_SLOWNESS and WARDLINE_SEED.
+ * @throws UsageError for an unknown option or an invalid value.
  */
 export function parseRunArguments(
   args: readonly string[],
@@ -67,13 +74,15 @@ export function parseRunArguments(
     wholeNumber('--timeout', values.timeout) ??
     wholeNumber('WARDLINE_TEST_TIMEOUT', environment['WARDLINE_TEST_TIMEOUT']);
   return {
-    suites: positionals,
-    filters: values.filter ?? [],
+    isFaults: values.faults,
+    words: positionals,
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,
-    slowness: parseSlowness(environment['WARDLINE_TEST_SLOWNESS']),
+    slowness: parseSlowness(
+      environment['WARDLINE_TEST_SLOWNESS'] ?? (values.faults ? '1' : RELAXED_SLOWNESS),
+    ),
     jobs: wholeNumber('--jobs', values.jobs) ?? cores,
-    seed: values.seed,
+    seed: values.seed ?? environment['WARDLINE_SEED'] ?? (values.faults ? undefined : FIXED_SEED),
     root: values.root,
   };
 }

@@ -1,60 +1,59 @@
-/** Which test files run, how long each may take and which of them may run beside others. Pure. */
-import { UsageError, type RunOptions } from './run-options.js';
+/** Decides which test files run, their timeouts, and which of them may run in parallel. Pure. */
+import type { RunOptions } from './run-options.js';
 
 export interface PlannedFile {
-  readonly suite: string;
-  /** Of the source, relative to the project, as it is shown. */
+  /** Path of the source, relative to the project. Shown in the output. */
   readonly name: string;
-  /** Of the compiled file, relative to the project. */
+  /** Path of the compiled program, relative to the project. */
   readonly compiled: string;
+  readonly args: readonly string[];
   readonly timeoutMs: number;
 }
 
 export interface RunPlan {
   readonly together: readonly PlannedFile[];
-  /** They own ports, namespaces and most of the machine: strictly one after the other. */
+  /** These start a lab site or measure time, so they run one at a time, after the others. */
   readonly alone: readonly PlannedFile[];
 }
 
-/** Suites whose files own nothing outside of their process; every other suite runs its files alone. */
-const TOGETHER = new Set(['unit', 'contract', 'sim']);
+const FAULTS = 'test/faults/';
+const STORIES = 'test/stories/';
+const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const TOGETHER_TIMEOUT_MS = 120_000;
 const ALONE_TIMEOUT_MS = 300_000;
 
-function suiteOf(source: string): string {
-  return source.split('/')[1] ?? '';
+function compiledPath(source: string): string {
+  return `dist/${source.replace(/\.ts$/, '.js')}`;
 }
 
-function planned(source: string, options: RunOptions): PlannedFile {
-  const suite = suiteOf(source);
-  const timeoutMs = options.timeoutMs ?? (TOGETHER.has(suite) ? TOGETHER_TIMEOUT_MS : ALONE_TIMEOUT_MS);
-  return {
-    suite,
-    name: source,
-    compiled: `dist/${source.replace(/\.ts$/, '.js')}`,
-    timeoutMs: timeoutMs * options.slowness,
-  };
-}
-
-/**
- * @param sources paths of all files `test/<suite>/**` that end in `.test.ts`, relative to the project
- * @throws UsageError when a suite named in the options has no files
- */
+/** @param sources Paths of all `*.test.ts` and `*.story.ts` files, relative to the project. */
 export function planRun(sources: readonly string[], options: RunOptions): RunPlan {
-  const known = [...new Set(sources.map(suiteOf))].sort();
-  const unknown = options.suites.find((suite) => !known.includes(suite));
-  if (unknown !== undefined)
-    throw new UsageError(`there is no suite "${unknown}"; known are: ${known.join(', ')}`);
-  const suites = options.suites.length === 0 ? known : options.suites;
-  const files = sources
-    .filter((source) => suites.includes(suiteOf(source)))
-    .filter(
-      (source) => options.filters.length === 0 || options.filters.some((filter) => source.includes(filter)),
-    )
-    .map((source) => planned(source, options))
-    .sort((a, b) => suites.indexOf(a.suite) - suites.indexOf(b.suite) || a.name.localeCompare(b.name));
+  const { isFaults, words, slowness } = options;
+  const timeoutMs = (defaultMs: number): number => (options.timeoutMs ?? defaultMs) * slowness;
+  const plan = (source: string, defaultMs: number): PlannedFile => ({
+    name: source,
+    compiled: compiledPath(source),
+    args: [],
+    timeoutMs: timeoutMs(defaultMs),
+  });
+  const selected = sources
+    .filter((source) => source.startsWith(FAULTS) === isFaults)
+    .filter((source) => words.length === 0 || words.some((word) => source.includes(word)))
+    .sort();
+  if (isFaults) return { together: [], alone: selected.map((source) => plan(source, ALONE_TIMEOUT_MS)) };
+
+  // All stories run in one process, so that they share one lab site.
+  const stories = selected.filter((source) => source.startsWith(STORIES));
+  const site: PlannedFile = {
+    name: STORIES,
+    compiled: STORIES_MAIN,
+    args: stories.map(compiledPath),
+    timeoutMs: timeoutMs(ALONE_TIMEOUT_MS),
+  };
   return {
-    together: files.filter((file) => TOGETHER.has(file.suite)),
-    alone: files.filter((file) => !TOGETHER.has(file.suite)),
+    together: selected
+      .filter((source) => !stories.includes(source))
+      .map((source) => plan(source, TOGETHER_TIMEOUT_MS)),
+    alone: stories.length === 0 ? [] : [site],
   };
 }

@@ -1,9 +1,9 @@
-/** What the test runner prints. Pure; lines without their ends. */
+/** Formats the output of the test runner as lines without line endings. Pure. */
 import type { FileVerdict } from './run-verdict.js';
 import { countCases, countsText, type CaseResult, type Counts } from './test-result.js';
 
-const SLOWEST_SHOWN = 5;
-/** Of a failure, again at the end: where a long output is cut, its end is what people still have. */
+const SLOWEST_SHOWN = 10;
+/** Lines of each failure to repeat in the summary, because CI may keep only the end of the output. */
 const REASON_LINES = 16;
 const REASON_WIDTH = 400;
 
@@ -19,7 +19,20 @@ function indented(text: string): string {
     .join('\n');
 }
 
-/** One line per file; a failed one is followed by why and by everything it printed. */
+/** Folder, relative to the project, that holds the output and the daemons' logs of a failed file. */
+export function logFolderOf(name: string): string {
+  const path = name.replaceAll(/^test\/|\.test\.ts$|\/$/g, '');
+  return `artefacts/test-logs/${path.replaceAll('/', '.')}`;
+}
+
+/** Finished files, total files and elapsed time, such as `[ 12/310 1:05]`. */
+export function progressText(done: number, total: number, elapsedMs: number): string {
+  const elapsed = Math.floor(elapsedMs / 1000);
+  const time = `${String(Math.floor(elapsed / 60))}:${String(elapsed % 60).padStart(2, '0')}`;
+  return `[${String(done).padStart(String(total).length)}/${String(total)} ${time}]`;
+}
+
+/** One line per file. For a failed file, the reasons and the file's complete output follow. */
 export function fileLines(verdict: FileVerdict): string[] {
   const counts = countCases(verdict.cases);
   const mark = counts.failed > 0 ? 'FAIL' : 'ok  ';
@@ -57,6 +70,11 @@ function slowestLines(verdicts: readonly FileVerdict[]): string[] {
   return ['', 'slowest:', ...slowest.map((one) => `  ${seconds(one.durationMs).padStart(8)}  ${one.name}`)];
 }
 
+function logLines(verdicts: readonly FileVerdict[]): string[] {
+  const failed = verdicts.filter(({ cases }) => countCases(cases).failed > 0);
+  return failed.length === 0 ? [] : ['', 'logs:', ...failed.map(({ name }) => `  ${logFolderOf(name)}`)];
+}
+
 export function totalCounts(verdicts: readonly FileVerdict[]): Counts {
   return countCases(verdicts.flatMap((verdict) => verdict.cases));
 }
@@ -67,12 +85,13 @@ export function summaryLines(verdicts: readonly FileVerdict[]): string[] {
     ...caseLines('skipped:', verdicts, 'skipped'),
     ...slowestLines(verdicts),
     ...caseLines('failed:', verdicts, 'failed'),
+    ...logLines(verdicts),
     '',
     countsText(totalCounts(verdicts)),
   ];
 }
 
-/** Nothing failed and something passed. */
+/** Returns 0 only when nothing failed and something passed. */
 export function runExitCode(verdicts: readonly FileVerdict[]): 0 | 1 {
   const { passed, failed } = totalCounts(verdicts);
   return failed === 0 && passed > 0 ? 0 : 1;

@@ -1,16 +1,16 @@
 /**
- * What the end of a test process means. Its own result is believed only if everything else agrees with it: a file
- * that ends early, runs nothing or leaves processes behind counts as failed. Pure.
+ * Decides whether a test file passed. A file that exits early, runs no tests or leaves processes behind fails, whatever
+ * result it reported. Pure.
  */
 import { countCases, exitCodeOf, type CaseResult, type FileResult } from './test-result.js';
 
-/** What the executor saw of one file. */
+/** What the runner observed while it ran one file. */
 export interface FileEnd {
   readonly name: string;
   readonly durationMs: number;
   readonly exitCode: number | null;
   readonly signal: string | null;
-  /** Set when the runner stopped it, as a sentence. */
+  /** The reason, if the runner stopped the file. */
   readonly stopped: string | undefined;
   readonly result: FileResult | undefined;
   readonly output: string;

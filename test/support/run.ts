@@ -1,11 +1,11 @@
 /**
- * The test runner: `node dist/test/support/run.js unit contract --filter keepalived`.
+ * The test runner behind `npm test` and `npm run test:faults`.
  *
- * One process per file, always: no module state, no handle and no crash of one file reaches another. Its last line
- * is `N passed, N failed, N skipped`; it ends with 0 only when nothing failed and something passed, with 2 when its
- * arguments make no sense, with 130 after Ctrl-C (a second Ctrl-C kills at once).
+ * Each file runs in its own process, so module state, open handles and crashes do not reach other files. The last line of
+ * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
+ * invalid arguments, 130 after Ctrl-C (a second Ctrl-C exits immediately).
  */
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { projectRoot } from './project-files.js';
@@ -13,11 +13,13 @@ import { runFile } from './run-file.js';
 import { junitXml } from './run-junit.js';
 import { parseRunArguments, RUN_USAGE, UsageError, type RunOptions } from './run-options.js';
 import { planRun, type PlannedFile } from './run-plan.js';
-import { fileLines, runExitCode, summaryLines } from './run-summary.js';
+import { fileLines, logFolderOf, progressText, runExitCode, summaryLines } from './run-summary.js';
 import { judgeFile, type FileVerdict } from './run-verdict.js';
+import { countCases } from './test-result.js';
 
 const EXIT_USAGE = 2;
 const EXIT_INTERRUPTED = 130;
+const STILL_RUNNING_INTERVAL_MS = 30_000;
 
 function print(lines: readonly string[]): void {
   process.stdout.write(`${lines.join('\n')}\n`);
@@ -25,11 +27,11 @@ function print(lines: readonly string[]): void {
 
 function testSources(root: string): string[] {
   return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^[^/]+\/.*\.test\.ts$/.test(path))
+    .filter((path) => /^[^/]+\/.*\.(test|story)\.ts$/.test(path))
     .map((path) => `test/${path}`);
 }
 
-/** Runs `files`, at most `jobs` at once; after `stop` no further one is started. */
+/** Runs at most `jobs` files at once, and starts no further file after `stop` is aborted. */
 async function runFiles(
   files: readonly PlannedFile[],
   jobs: number,
@@ -56,21 +58,50 @@ function stopOnSignal(): AbortSignal {
   return stop.signal;
 }
 
-async function runAll(options: RunOptions, root: string, stop: AbortSignal): Promise<FileVerdict[]> {
-  const plan = planRun(testSources(root), options);
+/** Runs one file. Its output and its daemons' logs are kept only if it fails. */
+async function runWithLogs(
+  file: PlannedFile,
+  options: RunOptions,
+  root: string,
+  stop: AbortSignal,
+): Promise<FileVerdict> {
+  const logs = join(root, logFolderOf(file.name));
+  rmSync(logs, { recursive: true, force: true });
+  mkdirSync(logs, { recursive: true });
   const environment = {
     ...process.env,
-    ...(options.seed === undefined ? {} : { WARDLINE_SEED: options.seed }),
+    WARDLINE_SEED: options.seed,
+    WARDLINE_TEST_SLOWNESS: String(options.slowness),
+    WARDLINE_LOG_ARCHIVE: logs,
   };
+  const verdict = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
+  if (countCases(verdict.cases).failed > 0) writeFileSync(join(logs, 'output.txt'), verdict.output);
+  else rmSync(logs, { recursive: true, force: true });
+  return verdict;
+}
+
+async function runAll(options: RunOptions, root: string, stop: AbortSignal): Promise<FileVerdict[]> {
+  const { together, alone } = planRun(testSources(root), options);
   const verdicts: FileVerdict[] = [];
+  const startMs = performance.now();
+  const progress = (): string =>
+    progressText(verdicts.length, together.length + alone.length, performance.now() - startMs);
   const run = async (file: PlannedFile): Promise<void> => {
-    const verdict = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
+    const reminder = setInterval(() => {
+      print([`${progress()} still running: ${file.name}`]);
+    }, STILL_RUNNING_INTERVAL_MS);
+    const verdict = await runWithLogs(file, options, root, stop);
+    clearInterval(reminder);
     verdicts.push(verdict);
-    print(fileLines(verdict));
+    const [first = '', ...details] = fileLines(verdict);
+    print([`${progress()} ${first}`, ...details]);
   };
-  await runFiles(plan.together, options.jobs, run, stop);
-  await runFiles(plan.alone, 1, run, stop);
-  if (verdicts.length === 0) print(['no test file matches']);
+  await runFiles(together, options.jobs, run, stop);
+  await runFiles(alone, 1, run, stop);
+  if (verdicts.length === 0) {
+    const other = options.isFaults ? 'npm test' : 'npm run test:faults';
+    print([`No test file matches. Try: ${other} -- ${options.words.join(' ')}`]);
+  }
   return verdicts;
 }
 

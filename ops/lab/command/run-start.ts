@@ -29,6 +29,8 @@ export interface StartOptions {
   readonly rqlitedMajor?: number;
   readonly nodeProgram: string;
   readonly projectRoot: string;
+  /** Folder that receives the nodes' logs when the lab site stops. */
+  readonly logArchive: string | undefined;
   readonly clock: Clock;
   readonly stop: StopRequest;
   readonly print: (text: string) => void;
@@ -93,6 +95,7 @@ class BoxStart {
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
       nodeProgram,
       projectRoot,
+      logArchive: options.logArchive,
       say: (sentence) => {
         this.#tell(sentence);
       },

@@ -38,6 +38,7 @@ export const START_HELP = `Brings a site in a box up in the foreground; Ctrl-C t
   --help                    this text
 
   RQLITED in the environment names another rqlited than the one of the npm package.
+  WARDLINE_LOG_ARCHIVE names a folder that receives the nodes' logs when the lab site stops.
 `;
 
 const OPTIONS = {

@@ -8,6 +8,7 @@ import { makeLiveStatePassword } from '../../../firmware-config/telephony-secret
 import { Box } from '../../../ops/lab/box.js';
 import { findRqlited } from '../../../ops/lab/find-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
+import { logArchive } from '../daemon-logs.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { projectRoot } from '../project-files.js';
 
@@ -37,6 +38,8 @@ export interface TestBoxOptions {
   readonly mediaTimeoutSeconds?: number;
   /** Another program in place of rqlited. */
   readonly rqlited?: string;
+  /** Overrides for the site configuration, such as relaxed timers. */
+  readonly site?: object;
 }
 
 /** Not started yet; whoever makes it stops it. @param isAllDay no department of it is ever closed */
@@ -44,7 +47,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
   const said: string[] = [];
   const media = mediaTimeoutSeconds === undefined ? {} : { timeoutSeconds: mediaTimeoutSeconds };
-  const site = parseSite({ ...(exampleSite() as object), media });
+  const site = parseSite({ ...(exampleSite() as object), media, ...options.site });
   const box = new Box({
     boxId: `t${String(systemRng().integer(0, 999_999))}`,
     site,
@@ -54,6 +57,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     rqlited: rqlited ?? findRqlited(undefined, projectRoot),
     nodeProgram: process.execPath,
     projectRoot,
+    logArchive,
     say: (sentence) => said.push(sentence),
   });
   return { box, said };

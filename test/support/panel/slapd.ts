@@ -11,6 +11,7 @@ import { makeFolder } from '../store/make-folder.js';
 import { waitFor } from '../wait.js';
 import { HOUSE_GROUPS, HOUSE_PEOPLE } from './house-contract.js';
 import { makeLoopbackCertificate } from './loopback-certificate.js';
+import { archiveOutput } from '../daemon-logs.js';
 
 const ROOT = 'dc=hospital,dc=example';
 const PEOPLE = `ou=people,${ROOT}`;
@@ -110,7 +111,7 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
     '-f',
     `${folder}/slapd.conf`,
   ]);
-  const child = spawn(program, words, { stdio: 'ignore' });
+  const child = archiveOutput(spawn(program, words), 'slapd');
   const kill = async (): Promise<void> => {
     if (child.exitCode !== null || child.signalCode !== null) return;
     const ended = once(child, 'exit');

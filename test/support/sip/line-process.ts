@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
 import { scaledMs } from '../slowness.js';
 import { notYet, waitFor } from '../wait.js';
+import { archiveOutput } from '../daemon-logs.js';
 
 export interface LineProcessOptions {
   readonly command: readonly [string, ...string[]];
@@ -56,6 +57,7 @@ export class LineProcess {
       ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
       env: { ...process.env, ...options.environment },
     });
+    archiveOutput(this.#child, 'process');
     this.#exited = once(this.#child, 'close').then(([code, signal]: unknown[]) => {
       this.#exit = String(signal ?? code);
     });

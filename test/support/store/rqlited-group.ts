@@ -8,10 +8,10 @@ import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { makeFolder } from './make-folder.js';
+import { archiveOutput } from '../daemon-logs.js';
+import { findFreePortRange } from '../free-port.js';
 
 const HOST = '127.0.0.1';
-/** Below `ip_local_port_range`: there a connection of somebody else may hold any number. */
-const PORTS = [20_000, 29_000] as const;
 const clock = new RealClock();
 
 export class Rqlited {
@@ -29,7 +29,7 @@ export class Rqlited {
   }
 
   start(): void {
-    this.#child = spawn(findRqlited(undefined, projectRoot), this.#arguments, { stdio: 'ignore' });
+    this.#child = archiveOutput(spawn(findRqlited(undefined, projectRoot), this.#arguments), 'rqlited');
   }
 
   /** Until it is ready to be written to. */
@@ -54,7 +54,7 @@ export class Rqlited {
 }
 
 export async function startRqlited(t: TestContext): Promise<Rqlited> {
-  const rqlited = new Rqlited(t, 'a', t.rng.integer(...PORTS));
+  const rqlited = new Rqlited(t, 'a', await findFreePortRange(2));
   rqlited.start();
   await rqlited.whenReady();
   return rqlited;
@@ -62,7 +62,7 @@ export async function startRqlited(t: TestContext): Promise<Rqlited> {
 
 /** Three voters with the timers of the product. */
 export async function startRqlitedGroup(t: TestContext): Promise<readonly Rqlited[]> {
-  const first = t.rng.integer(...PORTS);
+  const first = await findFreePortRange(6);
   const ports = [first, first + 2, first + 4];
   const join3 = ports.map((port) => `${HOST}:${String(port + 1)}`).join(',');
   const timers = [

@@ -1,4 +1,4 @@
-/** The test runner: its pure parts, and the executor with files that end in every wrong way. */
+/** Tests the runner's pure parts, and runs it on files that exit in every incorrect way. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -41,19 +41,25 @@ function problems(end: FileEnd): string[] {
 const options = parseRunArguments([], {}, 2);
 
 spec('the arguments of the runner', (it) => {
-  it('takes suites, filters and values', () => {
-    const args = ['unit', 'sim', '--filter', 'a', '--filter', 'b', '--timeout', '7', '--jobs', '3'];
+  it('parses words and options', () => {
+    const args = ['queue', 'sim', '--timeout', '7', '--jobs', '3'];
     const given = parseRunArguments(args, { WARDLINE_TEST_SLOWNESS: '2', WARDLINE_TEST_TIMEOUT: '9' }, 2);
-    assert.equal(given.suites, ['unit', 'sim']);
-    assert.equal(given.filters, ['a', 'b']);
+    assert.equal(given.words, ['queue', 'sim']);
     assert.equal([given.timeoutMs, given.jobs, given.slowness], [7000, 3, 2]);
+  });
+
+  it('uses a fixed seed and relaxed deadlines, except for the fault tests', () => {
+    assert.equal([options.seed, options.slowness], ['wardline', 3]);
+    const faults = parseRunArguments(['--faults'], {}, 2);
+    assert.equal([faults.seed, faults.slowness], [undefined, 1]);
+    assert.is(parseRunArguments([], { WARDLINE_SEED: 'other' }, 2).seed, 'other');
   });
 
   it('takes the time-out from the environment when no argument gives one', () => {
     assert.is(parseRunArguments([], { WARDLINE_TEST_TIMEOUT: '9' }, 2).timeoutMs, 9000);
   });
 
-  it('refuses what it does not understand', () => {
+  it('rejects unknown options and invalid values', () => {
     assert.throws(() => parseRunArguments(['--fliter', 'x'], {}, 2), /--fliter/);
     assert.throws(() => parseRunArguments(['--jobs', '0'], {}, 2), /--jobs needs a whole number from 1/);
     assert.throws(() => parseRunArguments(['--timeout', '1e9'], {}, 2), UsageError);
@@ -61,49 +67,44 @@ spec('the arguments of the runner', (it) => {
   });
 });
 
-spec('the plan of a run', (it) => {
+spec('the run plan', (it) => {
   const sources = [
     'test/unit/b.test.ts',
-    'test/system/lab/x.test.ts',
+    'test/faults/b.test.ts',
+    'test/stories/call.story.ts',
+    'test/stories/panel.story.ts',
     'test/unit/a.test.ts',
     'test/sim/c.test.ts',
   ];
+  const namesOf = (args: string[]): string[][] => {
+    const { together, alone } = planRun(sources, parseRunArguments(args, {}, 2));
+    return [together.map(({ name }) => name), alone.flatMap((file) => [file.name, ...file.args])];
+  };
 
-  it('runs unit, contract and sim files together and all others alone', () => {
-    const plan = planRun(sources, options);
-    assert.equal(
-      plan.together.map((file) => file.name),
+  it('runs test files in parallel, then all stories in one process, and no fault test', () => {
+    assert.equal(namesOf([]), [
       ['test/sim/c.test.ts', 'test/unit/a.test.ts', 'test/unit/b.test.ts'],
-    );
-    assert.equal(
-      plan.alone.map((file) => [file.compiled, file.timeoutMs]),
-      [['dist/test/system/lab/x.test.js', 300_000]],
-    );
-  });
-
-  it('keeps to the suites and filters, in the order of the suites given', () => {
-    const names = (args: string[]): string[] =>
-      planRun(sources, parseRunArguments(args, {}, 2)).together.map((file) => file.name);
-    assert.equal(names(['unit', 'sim', '--filter', 'b.test', '--filter', 'c.test']), [
-      'test/unit/b.test.ts',
-      'test/sim/c.test.ts',
+      ['test/stories/', 'dist/test/stories/call.story.js', 'dist/test/stories/panel.story.js'],
     ]);
-    assert.equal(names(['system']), []);
   });
 
-  it('multiplies the time-outs by the slowness of the machine', () => {
-    const slow = parseRunArguments(['unit', '--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '3' }, 2);
-    assert.is(planRun(sources, slow).together[0]?.timeoutMs, 30_000);
+  it('selects the files and stories that match any word', () => {
+    assert.equal(namesOf(['b.test', 'sim']), [['test/sim/c.test.ts', 'test/unit/b.test.ts'], []]);
+    assert.equal(namesOf(['panel']), [[], ['test/stories/', 'dist/test/stories/panel.story.js']]);
   });
 
-  it('names the known suites when one is unknown', () => {
-    const typo = parseRunArguments(['untit'], {}, 2);
-    assert.throws(() => planRun(sources, typo), /no suite "untit"; known are: sim, system, unit/);
+  it('multiplies the timeouts by the slowness factor', () => {
+    const slow = parseRunArguments(['--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '4' }, 2);
+    assert.is(planRun(sources, slow).together[0]?.timeoutMs, 40_000);
+  });
+
+  it('runs only the fault tests with --faults, one at a time', () => {
+    assert.equal(namesOf(['--faults']), [[], ['test/faults/b.test.ts']]);
   });
 });
 
 spec('the verdict on a file', (it) => {
-  it('believes a result that everything agrees with', () => {
+  it('accepts a result that matches the exit code', () => {
     assert.equal(problems(anEnd()), []);
     const failing = { seed: 's', durationMs: 1, cases: [aCase('failed', 'x', 'why')] };
     assert.equal(problems(anEnd({ exitCode: 1, result: failing })), ['why']);
@@ -134,7 +135,7 @@ spec('the verdict on a file', (it) => {
   });
 });
 
-spec('what the runner prints', (it) => {
+spec('the runner output', (it) => {
   const good: FileVerdict = { name: 'good', durationMs: 10, output: 'quiet', cases: [aCase('passed')] };
   const bad: FileVerdict = {
     name: 'bad',
@@ -143,7 +144,7 @@ spec('what the runner prints', (it) => {
     cases: [aCase('failed', 'breaks', 'why'), aCase('skipped', 'needs root', 'not root')],
   };
 
-  it('is one line for a good file, and everything a failed one printed', () => {
+  it('prints one line for a passing file and the full output of a failed one', () => {
     assert.equal(fileLines(good), ['ok     0.01 s  good  (1 passed, 0 failed, 0 skipped)']);
     assert.match(fileLines(bad).join('\n'), /^FAIL {3}2\.00 s {2}bad .*\n {4}\| line one\n {4}\| line two$/);
   });
@@ -153,8 +154,12 @@ spec('what the runner prints', (it) => {
     assert.is(summaryLines([]).at(-1), '0 passed, 0 failed, 0 skipped');
   });
 
-  it('tells failed tests and skipped ones with their reasons, and the five slowest files', () => {
-    const many = [1, 2, 3, 4, 5, 6].map((n) => ({ ...good, name: `file-${String(n)}`, durationMs: n }));
+  it('lists failed and skipped tests with their reasons, and the ten slowest files', () => {
+    const many = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((n) => ({
+      ...good,
+      name: `file-${String(n)}`,
+      durationMs: n,
+    }));
     const text = summaryLines([...many, bad]).join('\n');
     assert.match(text, '  bad: a spec: breaks\n      why\n');
     assert.match(text, '  bad: a spec: needs root: not root');
@@ -205,7 +210,7 @@ const PASSING = `spec('s', (it) => { it('passes', () => assert.ok(1)); });`;
 /** @returns the failures and the output of one file */
 async function runOne(t: TestContext, code: string, timeoutMs = 20_000): Promise<FileVerdict> {
   const root = makeProject(t, { 'test/unit/one.test': code });
-  const file = { suite: 'unit', name: 'one', compiled: 'dist/test/unit/one.test.js', timeoutMs };
+  const file = { name: 'one', args: [], compiled: 'dist/test/unit/one.test.js', timeoutMs };
   const stop = new AbortController().signal;
   return judgeFile(
     await runFile(file, { projectRoot: root, environment: process.env, stop, stopGraceMs: 300 }),
@@ -216,7 +221,7 @@ function failuresOf(verdict: FileVerdict): string {
   return verdict.cases.flatMap((one) => (one.status === 'failed' ? [one.text] : [])).join('\n');
 }
 
-/** Alive, and not merely a dead one that nobody has waited for. */
+/** True for a running process; false for a zombie. */
 function isAlive(pid: string): boolean {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
@@ -233,7 +238,7 @@ spec('the executor', { deadlineMs: 30_000 }, (it, before) => {
     if (!isCompiled) t.skip('runs from the compiled tree only');
   });
 
-  it('believes a good file', async (t) => {
+  it('accepts a passing file', async (t) => {
     const verdict = await runOne(t, PASSING);
     assert.equal([failuresOf(verdict), verdict.cases.length], ['', 1]);
   });
@@ -272,7 +277,7 @@ spec('the executor', { deadlineMs: 30_000 }, (it, before) => {
 
   it('fails a file that is not compiled', async (t) => {
     const root = makeProject(t, {});
-    const file = { suite: 'unit', name: 'one', compiled: 'dist/none.test.js', timeoutMs: 1000 };
+    const file = { name: 'one', args: [], compiled: 'dist/none.test.js', timeoutMs: 1000 };
     const end = await runFile(file, {
       projectRoot: root,
       environment: {},
@@ -319,32 +324,41 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('ends with 0 and the counts when everything passed, and writes JUnit XML', async (t) => {
-    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/system/b.test': PASSING });
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/sim/b.test': PASSING });
     const junit = join(root, 'junit.xml');
     const end = await runCommand(t, ['--root', root, '--junit', junit]);
     assert.equal([end.exitCode, end.lastLine], [0, '2 passed, 0 failed, 0 skipped'], end.output);
-    assert.match(readFileSync(junit, 'utf8'), 'name="test/system/b.test.ts"');
+    assert.match(readFileSync(junit, 'utf8'), 'name="test/sim/b.test.ts"');
   });
 
   it('ends with 1 when a test fails, and when no file matches', async (t) => {
     const root = makeProject(t, { 'test/unit/a.test': PASSING.replace('ok(1)', 'ok(0)') });
     const failed = await runCommand(t, ['unit', '--root', root]);
     assert.equal([failed.exitCode, failed.lastLine], [1, '0 passed, 1 failed, 0 skipped']);
-    const none = await runCommand(t, ['unit', '--root', root, '--filter', 'nothing']);
+    const none = await runCommand(t, ['nothing', '--root', root]);
     assert.equal([none.exitCode, none.lastLine], [1, '0 passed, 0 failed, 0 skipped']);
   });
 
-  it('ends with 2 and its usage when its arguments make no sense', async (t) => {
-    const end = await runCommand(t, [
-      'no-such-suite',
-      '--root',
-      makeProject(t, { 'test/unit/a.test': PASSING }),
-    ]);
+  it('exits with 2 and prints the usage for an unknown option', async (t) => {
+    const end = await runCommand(t, ['--no-such-option']);
     assert.is(end.exitCode, 2);
-    assert.match(end.output, /no suite "no-such-suite"[^]*Usage/);
+    assert.match(end.output, /--no-such-option[^]*Usage/);
   });
 
-  it('takes its children with it on Ctrl-C, after their clean-up', async (t) => {
+  it('shows progress, and keeps the logs of failed files only', async (t) => {
+    const writesLog = `import { writeFileSync } from 'node:fs';
+      writeFileSync(process.env.WARDLINE_LOG_ARCHIVE + '/daemon.log', 'evidence'); ${PASSING}`;
+    const root = makeProject(t, {
+      'test/unit/good.test': writesLog,
+      'test/unit/bad.test': writesLog.replace('ok(1)', 'ok(0)'),
+    });
+    const { output } = await runCommand(t, ['--root', root]);
+    assert.match(output, /^\[1\/2 0:\d\d\] [^]*^\[2\/2 [^]*^logs:\n {2}artefacts\/test-logs\/unit\.bad$/m);
+    assert.is(readFileSync(join(root, 'artefacts/test-logs/unit.bad/daemon.log'), 'utf8'), 'evidence');
+    assert.not(existsSync(join(root, 'artefacts/test-logs/unit.good')));
+  });
+
+  it('stops its child processes on Ctrl-C after their clean-up', async (t) => {
     const folder = mkdtempSync(join(tmpdir(), 'wardline-stop-'));
     t.defer(() => {
       rmSync(folder, { recursive: true });
@@ -354,8 +368,8 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
       spec('s', (it) => { it('waits', { deadlineMs: 60000 }, async (t) => {
       t.defer(() => writeFileSync('${cleaned}', '')); writeFileSync('${started}', String(process.pid));
       await new Promise(() => {}); }); });`;
-    const root = makeProject(t, { 'test/system/a.test': code, 'test/system/b.test': PASSING });
-    const command = startCommand(t, ['--root', root]);
+    const root = makeProject(t, { 'test/faults/a.test': code, 'test/faults/b.test': PASSING });
+    const command = startCommand(t, ['--faults', '--root', root]);
     await waitFor('the file to wait', () => existsSync(started));
     command.child.kill('SIGINT');
     const end = await command.ended;

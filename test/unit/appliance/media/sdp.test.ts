@@ -14,6 +14,7 @@ import { readKeyPress } from '../../../../appliance/media/dtmf-listener.js';
 import { readStatistics } from '../../../../appliance/media/read-statistics.js';
 import { isOperatingError } from '../../../../cluster/base/errors.js';
 import { seededRng } from '../../../../cluster/base/rng.js';
+import { cpuTimeMs } from '../../../support/cpu-time.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const sdp = (...lines: string[]): string =>
@@ -203,9 +204,9 @@ spec('session descriptions', (it) => {
         }
       }
     }
-    const startMs = performance.now();
+    const startMs = cpuTimeMs();
     withOneCodec(sdp(`m=audio 4000 RTP/AVP 0 ${'8 '.repeat(200_000)}`));
-    assert.ok(performance.now() - startMs < 1000);
+    assert.ok(cpuTimeMs() - startMs < 1000);
   });
 });
 

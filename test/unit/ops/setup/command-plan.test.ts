@@ -2,21 +2,14 @@ import { assert, spec } from '../../../support/spec.js';
 import { planCommand } from '../../../../ops/setup/command-plan.mjs';
 
 spec('a command', (it) => {
-  it('runs every suite as "test" without the name of one, and hands options on', () => {
-    assert.equal(planCommand(['test']).args, ['unit', 'contract', 'sim', 'system', 'browser']);
-    assert.equal(planCommand(['test', '--filter', 'x']).args, [
-      'unit',
-      'contract',
-      'sim',
-      'system',
-      'browser',
-      '--filter',
-      'x',
-    ]);
+  it('passes the arguments of "test" to the runner', () => {
+    assert.equal(planCommand(['test']).args, []);
+    assert.equal(planCommand(['test', 'queue', '--jobs', '1']).args, ['queue', '--jobs', '1']);
   });
 
-  it('runs only the suites that "test" is given', () => {
-    assert.equal(planCommand(['test', 'unit', '--filter', 'x']).args, ['unit', '--filter', 'x']);
+  it('runs "test:faults" with the same runner', () => {
+    assert.equal(planCommand(['test:faults', 'freeze']).args, ['--faults', 'freeze']);
+    assert.is(planCommand(['test:faults']).main, planCommand(['test']).main);
   });
 
   it('starts a box as "start", and talks to one as "lab"', () => {
@@ -35,7 +28,7 @@ spec('a command', (it) => {
   it('is refused by name when there is none such, also when the name is one of every object', () => {
     assert.throws(
       () => planCommand(['strat']),
-      /no command "strat": use one of start, test, lab, sip-engine, bench, soak/,
+      /no command "strat": use one of start, test, test:faults, lab, sip-engine, bench, soak/,
     );
     assert.throws(() => planCommand(['constructor']), /no command "constructor"/);
     assert.throws(() => planCommand([]), /no command ""/);

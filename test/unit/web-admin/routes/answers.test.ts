@@ -1,4 +1,4 @@
-/** What the interface says of its answers is true; real ones are compared with it in test/browser. */
+/** What the interface says of its answers is true; real ones are compared with it in the browser tests. */
 import { CONTRACT, type ContractKey } from '../../../../web-admin/api/contract.js';
 import type { Endpoint } from '../../../../web-admin/api/endpoint.js';
 import { findEndpoint, findMisfits } from '../../../support/panel/find-misfits.js';

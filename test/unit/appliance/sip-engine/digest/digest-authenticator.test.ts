@@ -11,6 +11,7 @@ import {
 } from '../../../../../appliance/sip-engine/digest/digest-response.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import type { Rng } from '../../../../../cluster/base/rng.js';
+import { cpuTimeMs } from '../../../../support/cpu-time.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const REALM = 'hospital.example';
@@ -330,11 +331,11 @@ spec('digest-authenticator', (it) => {
   it('reads 64 kB of hostile header within the time of a slice', () => {
     const { node } = nodeOf();
     const piece = ['a=b,', '"\\"', ' ', 'nonce="",', '=', 'username="'];
-    const startMs = performance.now();
+    const startMs = cpuTimeMs();
     for (const one of piece) {
       const value = `Digest ${one.repeat(65_000 / one.length)}`;
       assert.ok(node.verify({ method: 'REGISTER', headerValues: [value] }).kind !== 'accepted');
     }
-    assert.ok(performance.now() - startMs < 300, 'linear');
+    assert.ok(cpuTimeMs() - startMs < 300, 'linear');
   });
 });

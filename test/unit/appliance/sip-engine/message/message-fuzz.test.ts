@@ -3,7 +3,7 @@ import { assertContract } from '../../../../support/sip-corpus/message-contract.
 import { REALISTIC } from '../../../../support/sip-corpus/realistic.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** The long run is test/sim/sip-fuzz.test.ts. */
+/** The long run is test/faults/sip-fuzz.test.ts. */
 const INPUTS = 20_000;
 
 spec('messages from anybody', { deadlineMs: 60_000 }, (it) => {

@@ -4,6 +4,7 @@ import {
   TimerWheel,
   type WheelTimer,
 } from '../../../../../appliance/sip-engine/transaction/timer-wheel.js';
+import { cpuTimeMs } from '../../../../support/cpu-time.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 
 interface Bench {
@@ -232,10 +233,10 @@ spec('timer-wheel', (it) => {
   it('sets and stops a hundred thousand timers in a moment', () => {
     const { wheel } = bench();
     const target = { onTimer: () => undefined };
-    const startedMs = performance.now();
+    const startedMs = cpuTimeMs();
     const timers = Array.from({ length: 100_000 }, (_, index) => wheel.schedule(index % 32_000, target));
     for (const timer of timers) timer.cancel();
     assert.is(wheel.size, 0);
-    assert.ok(performance.now() - startedMs < 2000);
+    assert.ok(cpuTimeMs() - startedMs < 2000);
   });
 });

@@ -16,6 +16,7 @@ import {
   NODE_ADDRESSES,
   SERVICE_ADDRESSES,
 } from '../support/box/test-box.js';
+import { logArchive } from '../support/daemon-logs.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -163,6 +164,7 @@ spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
       rqlited: '/nonexistent/rqlited',
       nodeProgram: process.execPath,
       projectRoot,
+      logArchive,
       say: (sentence) => sentences.push(sentence),
     });
     t.defer(() => broken.stop());

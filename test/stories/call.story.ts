@@ -1,0 +1,24 @@
+import { isOver } from '../support/box/call-lab.js';
+import { MAIN_NUMBER, story } from '../support/site/story.js';
+import { assert } from '../support/spec.js';
+
+story(
+  'a queued call reaches an agent on the other node, is held and resumed, and leaves one CDR',
+  async (site) => {
+    const { lab } = site;
+    const callerLeg = await site.dial(MAIN_NUMBER, '13800130001');
+    await site.hearsMusic(callerLeg);
+
+    const phone = await site.logInAgent('8006', 'b');
+    const call = await site.answer(phone, callerLeg);
+
+    assert.is(await lab.phones.order({ do: 'hold', call: call.agentLeg, isHolding: true }), 200);
+    await site.hearsMusic(callerLeg);
+    assert.is(await lab.phones.order({ do: 'hold', call: call.agentLeg, isHolding: false }), 200);
+    await lab.talk(call.caller, call.agent);
+
+    await lab.phones.order({ do: 'hangUp', call: call.agentLeg });
+    await lab.until(lab.trunk, 'carrier', callerLeg, isOver, 'the caller receives a BYE');
+    assert.equal(await site.endReasons('13800130001'), ['completed']);
+  },
+);

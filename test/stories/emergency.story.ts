@@ -1,0 +1,19 @@
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '../support/site/story.js';
+
+story('an emergency call is answered before an ordinary call that has waited longer', async (site) => {
+  const ordinary = await site.dial(MAIN_NUMBER, '13800130101');
+  await site.hearsMusic(ordinary);
+  // Without an agent on duty, the emergency would be forwarded to the external emergency number.
+  const phone = await site.logInAgent('8001');
+  const emergency = await site.dial(EMERGENCY_NUMBER, '13800130102');
+  await site.answer(phone, emergency);
+  await site.hearsMusic(ordinary);
+});
+
+story('a queued caller who presses 1 reaches the seat reserved for emergencies', async (site) => {
+  const phone = await site.logInAgent('8001');
+  const callerLeg = await site.dial(MAIN_NUMBER, '13800130103');
+  await site.hearsMusic(callerLeg);
+  await site.lab.trunk.order({ do: 'press', call: callerLeg, keys: '1' });
+  await site.answer(phone, callerLeg);
+});

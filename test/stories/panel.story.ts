@@ -1,0 +1,41 @@
+import { SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import { PanelBrowser, readFirstCode } from '../support/browser/panel-browser.js';
+import { MAIN_NUMBER, story } from '../support/site/story.js';
+import { assert } from '../support/spec.js';
+import { notYet, waitFor } from '../support/wait.js';
+
+story(
+  'the first administrator enrols in a browser, sees a queued call and opens every page',
+  async (site, t) => {
+    const browser = await PanelBrowser.open(site.box);
+    t.defer(() => browser.close());
+    const { page } = browser;
+    await page.goto(`https://${SERVICE_ADDRESSES.b}:8443/`);
+    await browser.makeFirst(await readFirstCode(site.box, 'b'));
+
+    await site.dial(MAIN_NUMBER, '13800130501');
+    const waiting = page.locator('.queue', { hasText: '总机' }).locator('.queue-waiting');
+    await waitFor(
+      'the overview shows the queued call',
+      async () => {
+        const count = await waiting.innerText();
+        return count === '1' || notYet(count);
+      },
+      { deadlineMs: 10_000 },
+    );
+
+    for (const route of [
+      'calls',
+      'people',
+      'nodes',
+      'routing',
+      'trunks',
+      'prompts',
+      'accounts',
+      'settings',
+    ]) {
+      await browser.goTo(route);
+    }
+    assert.equal(browser.errors, []);
+  },
+);

@@ -1,0 +1,85 @@
+/**
+ * Starts one lab site and runs the stories in the compiled files named on the command line. After each story it checks that no
+ * service crashed or logged a defect, and resets the site.
+ */
+import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import { CallLab } from '../box/call-lab.js';
+import { isEverythingInSync, makeTestBox, NODE_ADDRESSES, SITE_NODES } from '../box/test-box.js';
+import { assert, spec } from '../spec.js';
+import { waitFor } from '../wait.js';
+import { findLogErrors, OWN_LOGS } from './log-errors.js';
+import { stories, StorySite } from './story.js';
+
+/** With the production timers, a stall of a busy machine causes a real failover or election in an unrelated story. */
+const RELAXED_TIMERS = {
+  vrrp: { advertIntervalMs: 100 },
+  raft: { heartbeatTimeoutMs: 1500, electionTimeoutMs: 1500, leaderLeaseMs: 1500 },
+  callLink: { heartbeatIntervalMs: 500 },
+};
+
+const { box, said: serviceFailures } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS });
+/** Number of characters already checked, by log path. */
+const checkedLengths = new Map<string, number>();
+
+/** Powers on every node and waits until the site is healthy. */
+async function restoreNodes(): Promise<void> {
+  for (const node of SITE_NODES) if (!box.isOn(node)) await box.powerOn(node);
+  await box.returnHome();
+  await waitFor('all nodes are in sync', () => isEverythingInSync(box), {
+    deadlineMs: 30_000,
+    intervalMs: 200,
+  });
+}
+
+/** Ends all calls, logs out the agents and unregisters the phones. */
+async function clearCalls({ lab, phones }: StorySite): Promise<void> {
+  for (const node of SITE_NODES) await lab.calm([], node);
+  for (const phone of phones) {
+    await lab.dialCode(phone, '*12');
+    await lab.phones.register(phone.extension, 0);
+  }
+  for (const node of SITE_NODES) await lab.isQuiet(node);
+}
+
+async function takeNewLogErrors(): Promise<string[]> {
+  const errors: string[] = [];
+  for (const node of Object.keys(NODE_ADDRESSES)) {
+    for (const file of OWN_LOGS) {
+      const path = `${box.stateFolder}/${node}/log/${file}`;
+      const text = await readFile(path, 'utf8');
+      const unchecked = text.slice(checkedLengths.get(path) ?? 0);
+      errors.push(...findLogErrors(unchecked).map((error) => `${node}/${file}: ${error}`));
+      checkedLengths.set(path, text.lastIndexOf('\n') + 1);
+    }
+  }
+  return errors;
+}
+
+for (const path of process.argv.slice(2)) await import(pathToFileURL(path).href);
+
+spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
+  before(async (t) => {
+    t.defer(() => box.stop());
+    await box.start();
+    await restoreNodes();
+  });
+
+  for (const { title, run } of stories) {
+    it(title, async (t) => {
+      const lab = await CallLab.open(box);
+      t.defer(() => lab.close());
+      const site = new StorySite(box, lab);
+      await lab.openCarrier();
+      // The reset can take longer than a deferred clean-up may. It must not hide the failure of the story itself.
+      const failures: unknown[] = [];
+      await run(site, t).catch((error: unknown) => failures.push(error));
+      await restoreNodes()
+        .then(() => clearCalls(site))
+        .catch((error: unknown) => failures.push(error));
+      const defects = [...serviceFailures.splice(0), ...(await takeNewLogErrors())];
+      if (failures.length > 0) throw failures[0];
+      assert.equal(defects, []);
+    });
+  }
+});

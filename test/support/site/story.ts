@@ -1,0 +1,111 @@
+/** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
+import type { Box } from '../../../ops/lab/box.js';
+import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
+import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
+import type { SiteNodeId } from '../box/test-box.js';
+import type { TestContext } from '../spec.js';
+import { notYet, waitFor } from '../wait.js';
+
+export const MAIN_NUMBER = '01065129000';
+export const EMERGENCY_NUMBER = '01065129120';
+
+/** An inbound call that an agent has answered. */
+export interface ConnectedCall {
+  readonly caller: Party;
+  readonly agent: Party;
+  /** Call IDs at the carrier's softphone and at the agent's softphone. */
+  readonly callerLeg: string;
+  readonly agentLeg: string;
+}
+
+/** One story's view of the shared site. The carrier sends its calls to the service address of node A. */
+export class StorySite {
+  readonly box: Box;
+  readonly lab: CallLab;
+  /** Phones that the story registered. They are logged out and unregistered after it. */
+  readonly phones: Phone[] = [];
+
+  constructor(box: Box, lab: CallLab) {
+    this.box = box;
+    this.lab = lab;
+  }
+
+  /** Registers a demo phone (8001 to 8012) at the service address of `node`. */
+  async registerPhone(
+    extension: string,
+    node: SiteNodeId = 'a',
+    options: Partial<AgentOrder> = {},
+  ): Promise<Phone> {
+    const phone = await this.lab.plugIn(extension, options, node);
+    this.phones.push(phone);
+    return phone;
+  }
+
+  /** Registers a demo phone and logs in its demo agent: 1005 at 8005, and so on. */
+  async logInAgent(
+    extension: string,
+    node: SiteNodeId = 'a',
+    options: Partial<AgentOrder> = {},
+  ): Promise<Phone> {
+    const phone = await this.registerPhone(extension, node, options);
+    await this.lab.logIn(phone, extension.replace(/^8/, '1'));
+    return phone;
+  }
+
+  /** Places a call from the PSTN. @returns The call ID at the carrier's softphone. */
+  dial(number: string, callerNumber: string): Promise<string> {
+    return this.lab.trunk.call('carrier', number, callerNumber);
+  }
+
+  /** Waits until `phone` rings, answers it, and checks two-way audio with the caller. */
+  async answer(phone: Phone, callerLeg: string): Promise<ConnectedCall> {
+    const { lab } = this;
+    const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, `${phone.extension} rings`);
+    await lab.phones.order({ do: 'answer', call: id });
+    const caller: Party = [lab.trunk, 'carrier', callerLeg, CARRIER_HZ];
+    const agent: Party = [lab.phones, phone.extension, id, phone.hz];
+    await lab.talk(caller, agent);
+    return { caller, agent, callerLeg, agentLeg: id };
+  }
+
+  hearsMusic(callerLeg: string): Promise<void> {
+    return this.lab.hears(this.lab.trunk, 'carrier', callerLeg, 'music');
+  }
+
+  /** Waits until `node` handles exactly `count` calls. */
+  async untilCallCount(node: SiteNodeId, count: number): Promise<void> {
+    await waitFor(`node ${node} handles ${String(count)} calls`, async () => {
+      const calls = await this.lab.ask<readonly unknown[]>(node, 'calls');
+      return calls.length === count || notYet(calls);
+    });
+  }
+
+  /** Waits until every CDR of the caller is closed. @returns Their end reasons. */
+  endReasons(callerNumber: string, node: SiteNodeId = 'a'): Promise<unknown[]> {
+    const sql = `SELECT end_reason FROM calls WHERE caller LIKE '%${callerNumber}'`;
+    return waitFor(
+      `the CDR of ${callerNumber} is closed`,
+      async () => {
+        const reasons = (await this.lab.query(sql, node)).map(([reason]) => reason);
+        return reasons.length > 0 && !reasons.includes(null) ? reasons : notYet(reasons);
+      },
+      { deadlineMs: 20_000, intervalMs: 200 },
+    );
+  }
+}
+
+export interface Story {
+  readonly title: string;
+  readonly run: (site: StorySite, t: TestContext) => Promise<void>;
+}
+
+/** Filled while stories-main.ts imports the story files. */
+export const stories: Story[] = [];
+
+/**
+ * Defines a story. It starts with all nodes up, each service address at its home node, no calls and no agents, and must not
+ * depend on any other story. Use caller numbers that no other story uses, because CDRs are not reset.
+ */
+export function story(title: string, run: Story['run']): void {
+  stories.push({ title, run });
+}
