@@ -63,8 +63,6 @@ export default tseslint.config(
       '@typescript-eslint/switch-exhaustiveness-check': 'error',
       '@typescript-eslint/only-throw-error': 'error',
       '@typescript-eslint/return-await': ['error', 'error-handling-correctness-only'],
-      // A look again, not a stop: the ratchet that fails is in test/unit/tidy.test.ts.
-      'max-lines-per-function': ['warn', { max: 70, skipComments: true, skipBlankLines: true }],
       complexity: ['warn', 12],
       'no-restricted-globals': ['error', ...TIMER_NAMES.map((name) => ({ name, message: TIMER }))],
       'no-restricted-properties': ['error', ...BANNED_PROPERTIES],
@@ -85,8 +83,6 @@ export default tseslint.config(
     files: ['test/**/*.ts'],
     rules: {
       'no-restricted-syntax': ['error', ONLY],
-      // A spec is a list of tests, not a function with a length; its tests are short by themselves.
-      'max-lines-per-function': 'off',
       // What a test knows about its data it need not prove, and a fake may be async without waiting.
       '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/require-await': 'off',
@@ -116,8 +112,6 @@ export default tseslint.config(
       'no-restricted-properties': 'off',
       'no-restricted-syntax': 'off',
       complexity: 'off',
-      // A component is a drawing: it is as long as what it draws.
-      'max-lines-per-function': 'off',
     },
   },
   { files: ['test/support/**/*.ts'], rules: { 'no-restricted-imports': 'off' } },

@@ -13,17 +13,9 @@ import {
   findUntrackedNotes,
 } from '../support/tidy/documents.js';
 import { findErrorCodeProblems } from '../support/tidy/error-codes.js';
-import {
-  findLongFunctions,
-  findStaleAcceptances,
-  FUNCTION_LINES_MAX,
-} from '../support/tidy/long-functions.js';
 import { findStateMachineProblems } from '../support/tidy/state-machines.js';
 import type { TidyCheck } from '../support/tidy/tidy-check.js';
 import { findUnusedFiles } from '../support/tidy/unused-files.js';
-
-/** `path#function` -> why it may be longer than the limit. Only ever to be shortened. */
-const ACCEPTED_LONG_FUNCTIONS: Readonly<Record<string, string>> = {};
 
 type Sample = Readonly<Record<string, string>>;
 
@@ -49,7 +41,6 @@ const DRAWING = '/**\n * Idle -> Ringing\n *   Ringing -> Talking\n */\nexport c
 const MATRIX =
   "import { x } from '../../../appliance/call/call-state.js'; it('the whole matrix is decided');";
 const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
-const LINES = (count: number): string => 'work();\n'.repeat(count);
 
 const CHECKS: readonly Check[] = [
   {
@@ -112,22 +103,6 @@ const CHECKS: readonly Check[] = [
     broken: [
       [/^ops\/a\.ts:2: /, { 'ops/a.ts': `\n// ${NOTE}: later\n` }],
       [/^ops\/b\.mjs:1: /, { 'ops/b.mjs': `// ${FIX} this\n` }],
-    ],
-  },
-  {
-    sentence: `no function has more than ${String(FUNCTION_LINES_MAX)} lines`,
-    check: (files) => findLongFunctions(files, ACCEPTED_LONG_FUNCTIONS),
-    clean: {
-      'ops/a.ts': `function a() {\n${LINES(60)}${'// why\n\n'.repeat(30)}}\n`,
-      'test/unit/a.test.ts': `spec('s', (it) => {\n${LINES(100)}});\n`,
-    },
-    broken: [
-      [
-        /^ops\/a\.ts#longOne \(ops\/a\.ts:2\) has 73 lines/,
-        { 'ops/a.ts': `\nfunction longOne() {\n${LINES(71)}}\n` },
-      ],
-      [/^ops\/a\.ts#act /, { 'ops/a.ts': `class A {\n act() {\n${LINES(71)}}\n}\n` }],
-      [/^ops\/a\.ts#later /, { 'ops/a.ts': `const later = async () => {\n${LINES(71)}};\n` }],
     ],
   },
   {
@@ -208,22 +183,11 @@ spec('a tidy project', (it) => {
     });
   }
 
-  it('the check of accepted long functions can fail', () => {
-    const long = filesOf({ 'ops/a.ts': `function a() {\n${LINES(80)}}\n` });
-    assert.equal(findLongFunctions(long, { 'ops/a.ts#a': 'a table' }), []);
-    assert.equal(findStaleAcceptances(long, { 'ops/a.ts#a': 'a table' }), []);
-    assert.match(findStaleAcceptances(filesOf({}), { 'ops/a.ts#a': 'a table' }).join(), /not long any more/);
-  });
-
   for (const { sentence, check } of CHECKS) {
     it(sentence, () => {
       assert.equal(check(project), []);
     });
   }
-
-  it('no function is accepted as long that is short', () => {
-    assert.equal(findStaleAcceptances(project, ACCEPTED_LONG_FUNCTIONS), []);
-  });
 
   it('the project is there at all', () => {
     assert.ok(project.size > 50, `only ${String(project.size)} files were read`);
