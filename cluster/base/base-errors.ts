@@ -12,16 +12,6 @@ export const baseErrors = defineErrors({
     action: 'See the cause; the part it names is away or refuses.',
     retryable: true,
   },
-  QUEUE_FULL: {
-    message: 'the queue "{queue}" holds its maximum of {capacity}',
-    action: 'Find out why whoever empties it is slow; what was refused is named in the log.',
-    retryable: true,
-  },
-  QUEUE_CLOSED: {
-    message: 'the queue "{queue}" is closed',
-    action: 'Nothing: its owner is being shut down.',
-    retryable: false,
-  },
   COMMAND_FAILED: {
     message: 'the command "{command}" ended with {status}: {output}',
     action: 'Run the command by hand to see more; check that you are root and that the program is installed.',

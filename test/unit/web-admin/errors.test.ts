@@ -9,16 +9,20 @@ import { assert, spec } from '../../support/spec.js';
 
 /** Something is away, or has failed: 503. What others do at the same time is a conflict, and stands in HTTP_STATUS. */
 const AWAY = [
-  ...['LIVE_STATE_AWAY', 'NODE_MOVE_FAILED', 'NODE_RESTART_FAILED'],
-  ...['PANEL_CANNOT_LISTEN', 'PANEL_DIRECTORY_AWAY', 'PANEL_NODE_AWAY'],
-  ...[
-    'QUEUE_FULL',
-    'RETRY_ATTEMPTS_EXHAUSTED',
-    'RETRY_DEADLINE_EXCEEDED',
-    'RPC_NO_ANSWER',
-    'RPC_UNREACHABLE',
-  ],
-  ...['STORE_AWAY', 'STORE_CLOSED', 'STORE_NO_LEADER', 'STORE_NO_TABLES'],
+  'LIVE_STATE_AWAY',
+  'NODE_MOVE_FAILED',
+  'NODE_RESTART_FAILED',
+  'PANEL_CANNOT_LISTEN',
+  'PANEL_DIRECTORY_AWAY',
+  'PANEL_NODE_AWAY',
+  'RETRY_ATTEMPTS_EXHAUSTED',
+  'RETRY_DEADLINE_EXCEEDED',
+  'RPC_NO_ANSWER',
+  'RPC_UNREACHABLE',
+  'STORE_AWAY',
+  'STORE_CLOSED',
+  'STORE_NO_LEADER',
+  'STORE_NO_TABLES',
 ];
 
 /** Whatever detail a text names. */
@@ -27,7 +31,11 @@ const DETAILS = new Proxy({}, { getOwnPropertyDescriptor: () => ({ value: '', co
 spec('errors that may be over soon', (it) => {
   it('say that the service is away only when it is', () => {
     const catalogues: readonly Readonly<Record<string, ErrorFactory>>[] = [
-      ...[panelErrors, clusterErrors, applianceErrors, configErrors, baseErrors],
+      panelErrors,
+      clusterErrors,
+      applianceErrors,
+      configErrors,
+      baseErrors,
     ];
     const others = catalogues
       .flatMap((catalogue) => Object.values(catalogue).map((make) => make(DETAILS)))

@@ -15,7 +15,7 @@ const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/pages/base/texts-${
 
 /** Said where a program is started, or kept inside of it: nobody at a page meets them. */
 const NOT_AT_A_PAGE =
-  /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|FORGETS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|(RETRY|QUEUE)_\w+)$/;
+  /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|FORGETS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
 
 /** Words of the first union behind `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {
