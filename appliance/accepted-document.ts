@@ -115,7 +115,10 @@ export class AcceptedDocument<T extends object> {
     const { version, json, acceptedWallMs } = this.#accepted;
     const sha256 = createHash('sha256').update(json).digest('hex');
     return {
-      ...{ version, sha256, acceptedWallMs, document: this.#document },
+      version,
+      sha256,
+      acceptedWallMs,
+      document: this.#document,
       refused:
         this.#refused === null
           ? null

@@ -39,7 +39,9 @@ function textOf(params: RpcParams, field: string): string {
   const value = params[field];
   if (typeof value !== 'string' || value === '' || value.length > 2000)
     throw applianceErrors.CALLS_BAD_ORDER({
-      ...{ field, problem: 'it is no text', fix: 'Give a text of 1 to 2000 characters.' },
+      field,
+      problem: 'it is no text',
+      fix: 'Give a text of 1 to 2000 characters.',
     });
   return value;
 }
@@ -47,7 +49,9 @@ function textOf(params: RpcParams, field: string): string {
 function confidenceOf({ confidence = 1 }: RpcParams): number {
   if (typeof confidence !== 'number' || !(confidence >= 0 && confidence <= 1))
     throw applianceErrors.CALLS_BAD_ORDER({
-      ...{ field: 'confidence', problem: 'it is no number from 0 to 1', fix: 'Give 1 for a person.' },
+      field: 'confidence',
+      problem: 'it is no number from 0 to 1',
+      fix: 'Give 1 for a person.',
     });
   return confidence;
 }
@@ -77,27 +81,49 @@ function directoryOf(telephony: Telephony, routing: RoutingDocument, nodes: read
   const revisions = new Map(peopleOf(telephony).seats.map((seat) => [seat.id, revisionOf(seat)]));
   return {
     departments: routing.departments.map(({ id, names }) => ({
-      ...{ id, names },
+      id,
+      names,
       isEmergency: routing.numbers.some((rule) => rule.isEmergency && rule.departmentId === id),
     })),
     seats: seats.map(({ id, extension, departments, skills, takesEmergencies }) => ({
-      ...{ id, extension, departments, skills, takesEmergencies, revision: revisions.get(id) },
+      id,
+      extension,
+      departments,
+      skills,
+      takesEmergencies,
+      revision: revisions.get(id),
     })),
     callTakers: callTakers.map((callTaker) => {
       const { id, name, departments, skills, language, account } = callTaker;
       return {
-        ...{ id, name, departments, skills, language, revision: revisionOf(callTaker) },
+        id,
+        name,
+        departments,
+        skills,
+        language,
+        revision: revisionOf(callTaker),
         ...(account === undefined ? {} : { account }),
       };
     }),
     trunks: trunks.map(({ id, kind, host, port, transport, callsMax, callerId, ...trunk }) => ({
-      ...{ id, kind, host, port, transport, callsMax, callerId, drWay: trunk.drWay },
+      id,
+      kind,
+      host,
+      port,
+      transport,
+      callsMax,
+      callerId,
+      drWay: trunk.drWay,
       isEmergencyTrunk: trunk.isEmergencyTrunk,
       ...(trunk.backupFor === undefined ? {} : { backupFor: trunk.backupFor }),
     })),
-    ...{ reasons: notReadyReasons, dispositions, numberPlan: routing.numberPlan },
+    reasons: notReadyReasons,
+    dispositions,
+    numberPlan: routing.numberPlan,
     oneSided: oneSided.map(({ departmentId, node, isOfEmergencies }) => ({
-      ...{ departmentId, node, isOfEmergencies },
+      departmentId,
+      node,
+      isOfEmergencies,
     })),
     ...(hospital === undefined ? {} : { hospital }),
   };
@@ -106,7 +132,9 @@ function directoryOf(telephony: Telephony, routing: RoutingDocument, nodes: read
 function versionOf({ version }: RpcParams): number {
   if (typeof version !== 'number' || !Number.isSafeInteger(version) || version < 1)
     throw applianceErrors.CALLS_BAD_ORDER({
-      ...{ field: 'version', problem: 'it is no number from 1', fix: 'Give the number of a version.' },
+      field: 'version',
+      problem: 'it is no number from 1',
+      fix: 'Give the number of a version.',
     });
   return version;
 }
@@ -185,11 +213,9 @@ async function commandSeat(control: CallControl, params: RpcParams): Promise<obj
   const seatId = textOf(params, 'seat');
   if (control.seats.findSeat(seatId) === undefined)
     throw applianceErrors.CALLS_BAD_ORDER({
-      ...{
-        field: 'seat',
-        problem: `there is no seat "${seatId}"`,
-        fix: 'Give the id of a seat of the list.',
-      },
+      field: 'seat',
+      problem: `there is no seat "${seatId}"`,
+      fix: 'Give the id of a seat of the list.',
     });
   return { outcome: await control.command(seatId, commandOf(params)) };
 }
@@ -202,18 +228,17 @@ function describeCall(call: CallState): object {
       ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
       : party;
   return {
-    ...{
-      callId,
-      home,
-      name,
-      direction,
-      place,
-      dialled,
-      openedWallMs,
-      departmentId,
-      isEmergency: isUrgent(call),
-    },
-    ...{ caller: shown(call.caller.party), other: shown(call.other?.party) },
+    callId,
+    home,
+    name,
+    direction,
+    place,
+    dialled,
+    openedWallMs,
+    departmentId,
+    isEmergency: isUrgent(call),
+    caller: shown(call.caller.party),
+    other: shown(call.other?.party),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],
     ),
@@ -270,7 +295,9 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     drain: ({ isDraining }) => {
       if (typeof isDraining !== 'boolean')
         throw applianceErrors.CALLS_BAD_ORDER({
-          ...{ field: 'isDraining', problem: 'it is neither true nor false', fix: 'Give one of the two.' },
+          field: 'isDraining',
+          problem: 'it is neither true nor false',
+          fix: 'Give one of the two.',
         });
       control.drain(isDraining);
       return { isDraining, calls: control.calls.length };

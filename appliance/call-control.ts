@@ -204,7 +204,10 @@ export class CallControl implements SignallingListener, CallHouse {
     this.#routing = options.routing;
     this.#peers = new Peers(telephony);
     this.#dispatcher = new Dispatcher({
-      ...{ node, settings: dispatch, clock, log },
+      node,
+      settings: dispatch,
+      clock,
+      log,
       facts: {
         put: (...fact) => {
           options.facts.put(...fact);
@@ -224,19 +227,31 @@ export class CallControl implements SignallingListener, CallHouse {
     this.tests = this.#openTests(options);
     this.partner = this.#openPartner(options);
     this.transfers = new AttendedTransfers({
-      ...{ signalling: options.signalling, partner: this.partner, seats: this.seats, clock, log },
+      signalling: options.signalling,
+      partner: this.partner,
+      seats: this.seats,
+      clock,
+      log,
       findCall: (legId) => this.#legs.get(legId),
       ownLeg: (legId, call) => {
         this.ownLeg(legId, call);
       },
     });
     this.#routes = new RouteFinder({
-      ...{ telephony, seats: this.seats, credentialsOf: options.credentialsOf },
-      ...{ routing: () => this.#routing, addresses: options.serviceAddresses },
+      telephony,
+      seats: this.seats,
+      credentialsOf: options.credentialsOf,
+      routing: () => this.#routing,
+      addresses: options.serviceAddresses,
     });
     this.registrar = new TrunkRegistrar({
-      ...{ trunks: telephony.trunks, addresses: options.serviceAddresses, ports: options.ports },
-      ...{ credentialsOf: options.credentialsOf, signalling: options.signalling, clock, log },
+      trunks: telephony.trunks,
+      addresses: options.serviceAddresses,
+      ports: options.ports,
+      credentialsOf: options.credentialsOf,
+      signalling: options.signalling,
+      clock,
+      log,
       isIsland: options.isIsland,
       newCallId: () => `${Buffer.from(options.rng.bytes(12)).toString('hex')}@${node}`,
     });
@@ -246,11 +261,17 @@ export class CallControl implements SignallingListener, CallHouse {
     this.#lateOffers = new LateOffers(options);
     this.load = new LoadWatch(clock, () => options.media.readSlownessMs());
     this.trunks = new TrunkWatch({
-      ...{ trunks: telephony.trunks, signalling: options.signalling, clock, log },
+      trunks: telephony.trunks,
+      signalling: options.signalling,
+      clock,
+      log,
     });
     this.lines = this.#openLines(options);
     this.#closing = new ClosingTime({
-      ...{ clock, routing: () => this.#routing, queue: () => this.queue, running: () => this.#calls },
+      clock,
+      routing: () => this.#routing,
+      queue: () => this.queue,
+      running: () => this.#calls,
       now: () => localTimeOf(clock.wallMs()),
     });
   }
@@ -266,7 +287,12 @@ export class CallControl implements SignallingListener, CallHouse {
     log,
   }: CallControlOptions): SeatBook {
     return new SeatBook({
-      ...{ telephony, node, clock, log, partner: partner?.id, isStandby: this.#options.isStandby },
+      telephony,
+      node,
+      clock,
+      log,
+      partner: partner?.id,
+      isStandby: this.#options.isStandby,
       isPartnerThere: () => this.partner.isUp,
       isOurCall: (callId) => this.#calls.has(callId),
       listener: {
@@ -301,8 +327,13 @@ export class CallControl implements SignallingListener, CallHouse {
 
   #openPartner({ partner, onCopies, clock, log }: CallControlOptions): Partner {
     return new Partner({
-      ...{ tests: this.tests, onCopies, link: partner?.link ?? NO_LINK, clock, log },
-      ...{ queue: this.#dispatcher, seats: this.seats },
+      tests: this.tests,
+      onCopies,
+      link: partner?.link ?? NO_LINK,
+      clock,
+      log,
+      queue: this.#dispatcher,
+      seats: this.seats,
       transfers: {
         give: (replaced) => this.transfers.give(replaced),
         onTaken: (legId) => {
@@ -346,7 +377,9 @@ export class CallControl implements SignallingListener, CallHouse {
 
   #openLines({ telephony, clock }: CallControlOptions): TrunkLines {
     return new TrunkLines({
-      ...{ trunks: telephony.trunks, watch: this.trunks, clock },
+      trunks: telephony.trunks,
+      watch: this.trunks,
+      clock,
       // The hospital changes it while the site runs.
       get reserve() {
         return telephony.dispatch.reserve;
@@ -375,7 +408,8 @@ export class CallControl implements SignallingListener, CallHouse {
     const departmentsOf = (seatId: string): readonly string[] =>
       this.seats.findSeat(seatId)?.departments ?? [];
     return new Watchers({
-      ...{ signalling, clock },
+      signalling,
+      clock,
       // By its number, or by the account of the phone: whose messages it asks for.
       findSeat: (user) => (this.seats.findByExtension(user) ?? this.#peers.findSeat(user))?.id,
       calls: () => this.calls,
@@ -394,7 +428,9 @@ export class CallControl implements SignallingListener, CallHouse {
 
   #openTriggers({ observer, clock, log }: CallControlOptions): Triggers {
     return new Triggers({
-      ...{ observer, log, callbacks: this.callbacks },
+      observer,
+      log,
+      callbacks: this.callbacks,
       routing: () => this.#routing,
       mainDepartment: () => this.queue.settings.strandedTo,
       now: () => localTimeOf(clock.wallMs()),
@@ -414,8 +450,13 @@ export class CallControl implements SignallingListener, CallHouse {
     ...options
   }: CallControlOptions): CallbackDesk {
     return new CallbackDesk({
-      ...{ node, queue: this.#dispatcher, clock, log, nextCallId },
-      ...{ media, signalling },
+      node,
+      queue: this.#dispatcher,
+      clock,
+      log,
+      nextCallId,
+      media,
+      signalling,
       findRoute: (target, state) => this.#routes.find(target, state),
       newMediaCallId: (callId) => this.newMediaCallId(callId),
       mayCall: (number, isUrgent) => mayCallBack(this.#question(number, '', undefined), isUrgent),
@@ -447,7 +488,14 @@ export class CallControl implements SignallingListener, CallHouse {
       log,
     } = options;
     return new TestCalls({
-      ...{ telephony, media, signalling, openParty, nextCallId, credentialsOf, clock, log },
+      telephony,
+      media,
+      signalling,
+      openParty,
+      nextCallId,
+      credentialsOf,
+      clock,
+      log,
       routing: () => this.#routing,
       localAddress: () => serviceAddresses.get(node),
       newMediaCallId: (callId) => this.newMediaCallId(callId),
@@ -1078,7 +1126,9 @@ export class CallControl implements SignallingListener, CallHouse {
     } else if (this.#isTooMuch(by === caller ? other : caller, plan)) return 486;
     else if (plan.kind === 'dial')
       call.apply({
-        ...{ kind: 'transferAsked', legId, isReferred: true },
+        kind: 'transferAsked',
+        legId,
+        isReferred: true,
         to: this.#withTrunks(plan.target, isUrgent(call.state)),
       });
     else return plan.kind === 'refuse' ? plan.status : 480;
@@ -1244,7 +1294,12 @@ export class CallControl implements SignallingListener, CallHouse {
     const { telephony, clock } = this.#options;
     const nowWallMs = clock.wallMs();
     return {
-      ...{ telephony, routing: this.#routing, dialled, callerNumber, nowWallMs, at: localTimeOf(nowWallMs) },
+      telephony,
+      routing: this.#routing,
+      dialled,
+      callerNumber,
+      nowWallMs,
+      at: localTimeOf(nowWallMs),
       callsOutside: seat?.callsOutside !== false,
       findByExtension: (extension) => this.seats.findByExtension(extension),
     };
@@ -1493,7 +1548,13 @@ export class CallControl implements SignallingListener, CallHouse {
     const { signalling, media, prompts, telephony, clock, log } = this.#options;
     const { ringFirstMs } = telephony;
     const call = new RunningCall(state, {
-      ...{ media, signalling, house: this, prompts, ringFirstMs, clock, log },
+      media,
+      signalling,
+      house: this,
+      prompts,
+      ringFirstMs,
+      clock,
+      log,
     });
     this.#calls.set(state.callId, call);
     return call;
@@ -1523,8 +1584,15 @@ export class CallControl implements SignallingListener, CallHouse {
       return;
     }
     const service = new ServiceCall({
-      ...{ incoming, media, signalling, prompts, clock, rng, log },
-      ...{ home: this.#homeOf(incoming.localAddress), seat: peer.seat },
+      incoming,
+      media,
+      signalling,
+      prompts,
+      clock,
+      rng,
+      log,
+      home: this.#homeOf(incoming.localAddress),
+      seat: peer.seat,
       onEnd: () => {
         this.#services.delete(legId);
         this.#tellDialling();

@@ -87,7 +87,10 @@ export class CallRecords implements CallObserver {
   onTrigger(callId: string, input: NotedTrigger, { reason }: TriggerDecision, outcome: string): string {
     const triggerId = this.#options.nextId();
     this.#options.records.trigger({
-      ...{ triggerId, callId, outcome, input: input.kind },
+      triggerId,
+      callId,
+      outcome,
+      input: input.kind,
       word: reason.values['word'] ?? reason.values['key'] ?? reason.values['number'] ?? '',
       source: input.kind === 'text' ? input.source : 'call',
       confidence: input.kind === 'text' ? input.confidence : 1,

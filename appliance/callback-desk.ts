@@ -122,14 +122,13 @@ export class CallbackDesk {
     if (party.kind !== 'trunk' || !this.canKeep(state)) return;
     const { nextCallId, clock } = this.#options;
     this.#add(nextCallId(), place, {
-      ...{
-        number: numberOf(state),
-        trunkId: party.trunkId,
-        reason,
-        ofCallId: state.callId,
-        home: state.home,
-      },
-      ...{ attempts: 0, dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : OWN_CALL_MS_MAX) },
+      number: numberOf(state),
+      trunkId: party.trunkId,
+      reason,
+      ofCallId: state.callId,
+      home: state.home,
+      attempts: 0,
+      dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : OWN_CALL_MS_MAX),
     });
   }
 
@@ -224,7 +223,12 @@ export class CallbackDesk {
     const { number, trunkId, reason, home, attempts, arrivedWallMs } = record;
     const place = { departmentId, priority, skills, trigger, arrivedWallMs };
     this.#add(this.#options.nextCallId(), place, {
-      ...{ number, trunkId, reason, ofCallId, home, attempts },
+      number,
+      trunkId,
+      reason,
+      ofCallId,
+      home,
+      attempts,
       dueWallMs: arrivedWallMs,
     });
     this.#recorded.add(entryId);
@@ -363,8 +367,13 @@ export class CallbackDesk {
     this.#record(kept, 'waiting');
     const { departmentId, priority, skills, arrivedWallMs, trigger } = place;
     const entry = {
-      ...{ callId: entryId, departmentId, priority, skills, arrivedWallMs },
-      ...{ mediaNode, callback },
+      callId: entryId,
+      departmentId,
+      priority,
+      skills,
+      arrivedWallMs,
+      mediaNode,
+      callback,
     };
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
   }
@@ -374,8 +383,19 @@ export class CallbackDesk {
     const { departmentId: department, priority, skills, trigger, arrivedWallMs } = place;
     const { ofCallId: callId, number, trunkId, reason, home, attempts } = callback;
     this.#options.onRecord({
-      ...{ entryId, callId, department, priority, skills, trigger, number, trunkId, reason, home },
-      ...{ arrivedWallMs, state, attempts },
+      entryId,
+      callId,
+      department,
+      priority,
+      skills,
+      trigger,
+      number,
+      trunkId,
+      reason,
+      home,
+      arrivedWallMs,
+      state,
+      attempts,
     });
   }
 
@@ -406,8 +426,14 @@ export class CallbackDesk {
     const callId = nextCallId();
     const opened = openCall(
       {
-        ...{ callId, home, direction: 'outbound', party: { kind: 'seat', seatId }, dialled: number },
-        ...{ mediaCallId: newMediaCallId(callId), sdp: '', sipCallId: '' },
+        callId,
+        home,
+        direction: 'outbound',
+        party: { kind: 'seat', seatId },
+        dialled: number,
+        mediaCallId: newMediaCallId(callId),
+        sdp: '',
+        sipCallId: '',
       },
       clock.wallMs(),
     );

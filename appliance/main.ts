@@ -91,7 +91,8 @@ function mediaOf(
     loopback: relayLoopbackOf(own.id),
     interfaceOf: relayInterfaceOf,
     readCopy: async (mediaCallId) => (await copies?.tellHere(mediaCallId)) === true,
-    ...{ clock, log },
+    clock,
+    log,
     onEvent: (event) => {
       control().onMedia(event);
     },
@@ -167,7 +168,8 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
     recall: (record) => {
       control.callbacks.recall(record);
     },
-    ...{ clock, log },
+    clock,
+    log,
   });
 }
 
@@ -225,14 +227,26 @@ async function openDurable(
   const folder = `${node.paths.data}/calls`;
   const others = site.nodes.filter(({ id }) => id !== own.id).map(({ address }) => address);
   const store = await openRecords({
-    ...{ node: own.id, folder, clock, rng, log },
-    ...{ storeHosts: [own.address, ...others], storePort: site.ports.rqliteHttp },
+    node: own.id,
+    folder,
+    clock,
+    rng,
+    log,
+    storeHosts: [own.address, ...others],
+    storePort: site.ports.rqliteHttp,
     isStoreClosed: () => isIsland(standingFile(node)),
   });
   const given = { telephony, routing };
   const { documents, past } = store;
   const books = await openBooks({
-    ...{ given, site, folder, documents, past, onChange, clock, log },
+    given,
+    site,
+    folder,
+    documents,
+    past,
+    onChange,
+    clock,
+    log,
     check: checkInWorker,
   });
   return { store, books };
@@ -257,7 +271,9 @@ async function main(): Promise<void> {
   const access = { password: makeLiveStatePassword(documents.telephony) };
   const nextId = createIdSource({ node: own.id, clock, rng });
   const generation = watchHolders(own.id, { port: site.ports.redisOwn, access, clock, log }, () => ({
-    ...{ takeover, control, stored },
+    takeover,
+    control,
+    stored,
   }));
   const { store, books } = await openDurable(documents, { clock, rng, log }, (...now) => {
     control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
@@ -265,7 +281,9 @@ async function main(): Promise<void> {
   });
   const [telephony, { document: routing }] = [books.telephony, books.routing.status()];
   const records = new CallRecords({
-    ...{ records: store.records, nextId, generation: () => generation.current },
+    records: store.records,
+    nextId,
+    generation: () => generation.current,
     callTakerOf: (seatId) => control.seats.callTakerOf(seatId),
   });
   const facts = new RedisLiveFacts({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
@@ -276,12 +294,24 @@ async function main(): Promise<void> {
   const recordings = await RecordedPrompts.start({ files: panelFiles(node), clock, log });
   const control: CallControl = new CallControl({
     ...(partner === undefined ? {} : { partner }),
-    ...{ node: own.id, isStandby: own.place === 'dr', telephony, routing, ports: site.ports },
-    ...{ media, signalling, clock, rng, log, observer: records, facts, nextCallId: nextId },
+    node: own.id,
+    isStandby: own.place === 'dr',
+    telephony,
+    routing,
+    ports: site.ports,
+    media,
+    signalling,
+    clock,
+    rng,
+    log,
+    observer: records,
+    facts,
+    nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...documents, telephony }, recordings),
-    ...{ credentialsOf: (id) => secrets.get(id), onCopies: (told) => void reconciler.onPartner(told) },
+    credentialsOf: (id) => secrets.get(id),
+    onCopies: (told) => void reconciler.onPartner(told),
     ...standingOf(standingFile(node)),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
@@ -289,18 +319,43 @@ async function main(): Promise<void> {
   startCalls(control, clock);
   await Promise.all([facts.open(), generation.open()]);
   const { past, adopted } = await takeUpPast({
-    ...{ node: own.id, facts, control, signalling, partner, clock, log },
+    node: own.id,
+    facts,
+    control,
+    signalling,
+    partner,
+    clock,
+    log,
     holdings: () => generation.read(),
   });
   const counters = openCounters({ site, node: own.id, access, control, media, partner: copies, clock, log });
   const takeover = new Takeover({
-    ...{ node: own.id, control, signalling, media, facts, partnerFacts: partner?.facts, before: adopted },
-    ...{ engine: openEnginePort(sipEngineFiles(node).adminSocket, clock), clock, journal: store.records },
-    ...{ partner: findPartner(site, own.id)?.id, counters, log, onTaken: () => void reconciler.shed() },
+    node: own.id,
+    control,
+    signalling,
+    media,
+    facts,
+    partnerFacts: partner?.facts,
+    before: adopted,
+    engine: openEnginePort(sipEngineFiles(node).adminSocket, clock),
+    clock,
+    journal: store.records,
+    partner: findPartner(site, own.id)?.id,
+    counters,
+    log,
+    onTaken: () => void reconciler.shed(),
   });
   const stored = storedCallbacks({ control, takeover, store, clock, log });
   const reconciler = openReconciler({
-    ...{ site, node: own.id, access, control, media, signalling, takeover, clock, log },
+    site,
+    node: own.id,
+    access,
+    control,
+    media,
+    signalling,
+    takeover,
+    clock,
+    log,
   });
   const selfTest = openSelfTest({ node: own.id, control, reconciler, media, facts, clock, rng, log });
   // Whose an address is now counts for the calls of before: they have to be known.
@@ -311,7 +366,15 @@ async function main(): Promise<void> {
   void closeLeftOver({ past, adopted, control, takeover, facts, records: store.records, clock });
 
   const { admin, engine, notify } = await answerOrders(node, {
-    ...{ control, media, store, facts, books, reconciler, takeover, clock, log },
+    control,
+    media,
+    store,
+    facts,
+    books,
+    reconciler,
+    takeover,
+    clock,
+    log,
   });
 
   const calls = [selfTest, stored, control, signalling, media, generation, partner];

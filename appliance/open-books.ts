@@ -90,7 +90,11 @@ class HouseBooks implements Books {
     };
     const shared = { documents, acceptTogether, clock };
     this.people = new PeopleBook({
-      ...{ ...shared, log, given: given.telephony, file: files.people, onPeople: onAccepted },
+      ...shared,
+      log,
+      given: given.telephony,
+      file: files.people,
+      onPeople: onAccepted,
       check: (document) => {
         const telephony = this.#served(given.telephony);
         return this.#check({ kind: 'people', document, telephony, routing: this.#rules, site: options.site });
@@ -100,13 +104,11 @@ class HouseBooks implements Books {
       },
     });
     this.settings = new VersionedBook({
-      ...{
-        ...shared,
-        kind: 'settings',
-        given: settingsOf(given.telephony),
-        file: files.settings,
-        onAccepted,
-      },
+      ...shared,
+      kind: 'settings',
+      given: settingsOf(given.telephony),
+      file: files.settings,
+      onAccepted,
       log: log.child({ part: 'settings' }),
       check: (document) => {
         const { telephony } = this.people;
@@ -123,7 +125,11 @@ class HouseBooks implements Books {
       },
     });
     this.routing = new RoutingBook({
-      ...{ ...shared, given: given.routing, past, file: files.routing, onRouting: onAccepted },
+      ...shared,
+      given: given.routing,
+      past,
+      file: files.routing,
+      onRouting: onAccepted,
       log: log.child({ part: 'routing' }),
       check: (document) =>
         this.#check({ kind: 'routing', document, telephony: this.#now(), site: options.site }),
@@ -137,7 +143,9 @@ class HouseBooks implements Books {
     const { given, site, check } = this.#options;
     return new DocumentSet({
       followed: () => ({
-        ...{ routing: this.routing.accepted, people: this.people.accepted, settings: this.settings.accepted },
+        routing: this.routing.accepted,
+        people: this.people.accepted,
+        settings: this.settings.accepted,
       }),
       check: async (documents) => {
         const { telephony } = given;

@@ -38,7 +38,10 @@ export function openCounters({
   ...parts
 }: Surroundings): CopiedCounters {
   const own = new RelayRecords({
-    ...{ ...parts, host: LOOPBACK, port: site.ports.redisOwn, database: relayDatabaseOf(site, node) },
+    ...parts,
+    host: LOOPBACK,
+    port: site.ports.redisOwn,
+    database: relayDatabaseOf(site, node),
     onWritten: (mediaCallId) => {
       counters.onWritten(mediaCallId);
     },

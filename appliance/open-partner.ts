@@ -44,7 +44,12 @@ export function openPartner(
   const partner = findPartner(site, own.id);
   if (partner === undefined) return undefined;
   const link = new NodeLink({
-    ...{ own, partner, port: site.ports.callLink, siteKey: makeLinkKey(telephony), clock, log },
+    own,
+    partner,
+    port: site.ports.callLink,
+    siteKey: makeLinkKey(telephony),
+    clock,
+    log,
     onUp: () => {
       partnerOf().onUp();
     },
@@ -56,7 +61,10 @@ export function openPartner(
     },
   });
   const facts = new RedisLiveFacts({
-    ...{ host: '127.0.0.1', port: site.ports.redisPartner, clock, log },
+    host: '127.0.0.1',
+    port: site.ports.redisPartner,
+    clock,
+    log,
     access: { password: makeLiveStatePassword(telephony) },
   });
   // What was told before both knew it was read as of another time.
@@ -68,7 +76,9 @@ export function openPartner(
     });
   };
   return {
-    ...{ id: partner.id, link, facts: factsInOurTime(facts, () => generation.partnerAheadMs) },
+    id: partner.id,
+    link,
+    facts: factsInOurTime(facts, () => generation.partnerAheadMs),
     start: () => {
       link.start();
       void facts.open();

@@ -19,11 +19,15 @@ interface Surroundings
 export function openReconciler({ site, node, signalling, takeover, ...parts }: Surroundings): Reconciler {
   const database = relayDatabaseOf(site, node);
   const relayRecords = new RelayRecords({
-    ...{ ...parts, host: '127.0.0.1', port: site.ports.redisOwn, database },
+    ...parts,
+    host: '127.0.0.1',
+    port: site.ports.redisOwn,
+    database,
   });
   void relayRecords.open();
   return new Reconciler({
-    ...{ ...parts, relayRecords },
+    ...parts,
+    relayRecords,
     settled: () => takeover.settled,
     endStrangers: () => takeover.between(() => signalling.endStrangers()),
   });

@@ -56,7 +56,11 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
   const store = new FailoverStore({ stores, clock, isClosed: options.isStoreClosed });
   const read = { store, deadlineMs: QUERY_MS };
   const writer = new BatchingWriter({
-    ...{ outbox, store, clock, rng, log },
+    outbox,
+    store,
+    clock,
+    rng,
+    log,
     plan: planCallStatements,
     combine: combineCallStatements,
     migrate: async () => {

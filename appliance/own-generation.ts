@@ -44,7 +44,12 @@ export class OwnGeneration {
     this.#options = options;
     const { port, access, clock, log } = options;
     this.#facts = new RedisConnection({
-      ...{ host: '127.0.0.1', port, access, deadlineMs: DEADLINE_MS, clock, log },
+      host: '127.0.0.1',
+      port,
+      access,
+      deadlineMs: DEADLINE_MS,
+      clock,
+      log,
     });
   }
 

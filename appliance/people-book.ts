@@ -47,7 +47,12 @@ export class PeopleBook {
     const { given, file, documents, acceptTogether, clock, log } = options;
     this.#telephony = given;
     this.accepted = new AcceptedDocument({
-      ...{ kind: KIND, given: peopleOf(given), file, documents, acceptTogether, clock },
+      kind: KIND,
+      given: peopleOf(given),
+      file,
+      documents,
+      acceptTogether,
+      clock,
       log: log.child({ part: 'people' }),
       read: (json) => this.#read(json),
       onAccepted: (people) => {

@@ -67,10 +67,20 @@ export function readCall(value: unknown): CallState | undefined {
   const caller = readLeg(fields['caller']);
   if (typeof callId !== 'string' || typeof home !== 'string' || caller === undefined) return undefined;
   const defaults = {
-    ...{ sipCallId: '', direction: 'inbound', dialled: '', mediaCallId: callId, transfer: undefined },
-    ...{ legsMade: LEGS_MADE, joinsFailed: 0, openedWallMs: 0, answeredWallMs: undefined },
+    sipCallId: '',
+    direction: 'inbound',
+    dialled: '',
+    mediaCallId: callId,
+    transfer: undefined,
+    legsMade: LEGS_MADE,
+    joinsFailed: 0,
+    openedWallMs: 0,
+    answeredWallMs: undefined,
     // An older release does not say whether somebody was on hold.
-    ...{ isEmergency: false, wasSilenced: true, departmentId: undefined, endReason: undefined },
+    isEmergency: false,
+    wasSilenced: true,
+    departmentId: undefined,
+    endReason: undefined,
   } as const;
   const known = { ...defaults, ...fields } as CallState;
   const other = readLeg(fields['other']);
@@ -79,7 +89,9 @@ export function readCall(value: unknown): CallState | undefined {
     joiningLeg === undefined ? undefined : { offerId: undefined, ...known.joining, leg: joiningLeg };
   return {
     ...known,
-    ...{ caller, other, joining },
+    caller,
+    other,
+    joining,
     name: nameOf(fields['name'], other, joining),
     ringing: readRinging(fields['ringing']),
     place: readPlace(fields['place'], known.openedWallMs),
@@ -118,7 +130,8 @@ export function readPinAttempts(value: unknown): PinAttempts {
 export function readSeat(seatId: string, value: unknown): KeptSeat {
   const { bindings, partnerBindings, state } = fieldsOf(value);
   return {
-    ...{ bindings: readBindings(bindings), partnerBindings: readBindings(partnerBindings) },
+    bindings: readBindings(bindings),
+    partnerBindings: readBindings(partnerBindings),
     state: readState(seatId, state),
   };
 }

@@ -63,8 +63,14 @@ export class RoutingDryRun {
   start(order: DryRunOrder): DryRunStatus {
     const { version, by } = order;
     const begun: DryRunStatus = {
-      ...{ version, by, startedWallMs: this.#clock.wallMs(), state: 'running', share: 0 },
-      ...{ problem: null, report: NO_CALLS, triggers: NO_TRIGGERS },
+      version,
+      by,
+      startedWallMs: this.#clock.wallMs(),
+      state: 'running',
+      share: 0,
+      problem: null,
+      report: NO_CALLS,
+      triggers: NO_TRIGGERS,
     };
     this.#status = begun;
     void this.#look(order, begun);
@@ -130,6 +136,9 @@ function inboundOf(page: readonly CallRecord[]): Parameters<typeof dryRun>[2] {
   return page
     .filter(({ direction }) => direction === 'inbound')
     .map(({ callId, dialled, caller, openedWallMs }) => ({
-      ...{ callId, dialled, caller, at: localTimeOf(openedWallMs) },
+      callId,
+      dialled,
+      caller,
+      at: localTimeOf(openedWallMs),
     }));
 }

@@ -143,7 +143,10 @@ export class SeatBook {
       telephony.seats.map((seat) => [
         seat.id,
         {
-          ...{ seat, bindings: [], partnerBindings: [], toWriteUp: undefined },
+          seat,
+          bindings: [],
+          partnerBindings: [],
+          toWriteUp: undefined,
           home: this.#homeOf(seat),
           state: openSeat(seat.id, clock.wallMs()),
           calls: new Set<string>(),
@@ -154,7 +157,8 @@ export class SeatBook {
     this.#byExtension = new Map(telephony.seats.map((seat) => [seat.extension, seat]));
     this.#callTakers = new Map(telephony.callTakers.map((one) => [one.id, one]));
     this.pins = new PinLocks({
-      ...{ rules: telephony.pinRules, clock },
+      rules: telephony.pinRules,
+      clock,
       onKeep: (id, attempts) => {
         listener.onPinAttempts(id, attempts);
       },

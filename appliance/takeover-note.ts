@@ -24,7 +24,11 @@ export function auditTakeover(note: TakeoverNote): AuditEntry {
   const wallMs = Math.floor(note.atWallMs);
   return {
     entryId: ['takeover', home, to, String(generation), String(wallMs)].join('-'),
-    ...{ node: to, wallMs, actor: '', subject: home, outcome: 'done' },
+    node: to,
+    wallMs,
+    actor: '',
+    subject: home,
+    outcome: 'done',
     action: isPlanned ? 'callsMoved' : 'callsTakenOver',
     detail: { from, to, kept: String(kept), lost: String(lost), tookMs: String(tookMs) },
   };

@@ -316,9 +316,14 @@ export class Takeover {
     // Nobody would let them go any more.
     if (!this.#isStill(home, generation)) return false;
     await adoptCalls(past, {
-      ...{ control, signalling, clock, log, isReady: Promise.all([engine, relay]) },
+      control,
+      signalling,
+      clock,
+      log,
+      isReady: Promise.all([engine, relay]),
       isPartnerThere: () => control.partner.isUp,
-      ...{ alive: this.#arrived.alive, isMoreComing: () => this.#waiting > 0 },
+      alive: this.#arrived.alive,
+      isMoreComing: () => this.#waiting > 0,
     });
     // Whoever has it now, or had it in between, knows who is on the line.
     if (!this.#hasStayed(home, startMs)) return false;

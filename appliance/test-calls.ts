@@ -160,7 +160,8 @@ export class TestCalls {
     const trunk = this.#options.telephony.trunks.find(({ id }) => id === trunkId);
     if (trunk === undefined || !this.list().some((one) => one.number === number))
       throw applianceErrors.CALLS_BAD_ORDER({
-        ...{ field: trunk === undefined ? 'trunk' : 'number', problem: 'it is not tested' },
+        field: trunk === undefined ? 'trunk' : 'number',
+        problem: 'it is not tested',
         fix: 'Name a number and a trunk of the list of test calls.',
       });
     if (this.#isRunning) throw applianceErrors.CALLS_TEST_RUNS({});
@@ -308,8 +309,11 @@ export class TestCalls {
     const { localAddress, routing, credentialsOf } = this.#options;
     const way = wayOver(trunk, number, trunk.callerId, routing().numberPlan);
     return {
-      ...{ ...way, from: { ...way.from, name: 'test call' } },
-      ...{ localAddress: localAddress(), credentials: credentialsOf(trunk.id), ringMs: ANSWER_MS_MAX },
+      ...way,
+      from: { ...way.from, name: 'test call' },
+      localAddress: localAddress(),
+      credentials: credentialsOf(trunk.id),
+      ringMs: ANSWER_MS_MAX,
     };
   }
 

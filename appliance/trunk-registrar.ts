@@ -64,15 +64,13 @@ export class TrunkRegistrar {
       for (const home of kind === 'registering' ? addresses.keys() : [])
         this.#kept.set(`${trunkId} ${home}`, {
           registration: { trunkId, home, isRegistered: false, lastStatus: 0, sinceWallMs: clock.wallMs() },
-          ...{
-            sipCallId: newCallId(),
-            cseq: 0,
-            failures: 0,
-            timer: undefined,
-            isHeld: false,
-            isAsking: false,
-            expiresSeconds: EXPIRES_SECONDS,
-          },
+          sipCallId: newCallId(),
+          cseq: 0,
+          failures: 0,
+          timer: undefined,
+          isHeld: false,
+          isAsking: false,
+          expiresSeconds: EXPIRES_SECONDS,
         });
   }
 
@@ -121,8 +119,11 @@ export class TrunkRegistrar {
       registrar: `sip:${host}:${String(port)}${suffix}`,
       aor: `sip:${user}@${host}`,
       contact: `sip:${user}@${address}:${String(ownPort)}${suffix}`,
-      ...{ localAddress: address, expiresSeconds: kept.expiresSeconds, credentials: credentialsOf(trunkId) },
-      ...{ sipCallId: kept.sipCallId, cseq: kept.cseq },
+      localAddress: address,
+      expiresSeconds: kept.expiresSeconds,
+      credentials: credentialsOf(trunkId),
+      sipCallId: kept.sipCallId,
+      cseq: kept.cseq,
     });
     kept.isAsking = false;
     if (status === 423 && expiresSeconds > kept.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
@@ -145,7 +146,9 @@ export class TrunkRegistrar {
     const isRegistered = status === 200;
     const hasChanged = was !== isRegistered || lastStatus === 0;
     kept.registration = {
-      ...{ ...rest, isRegistered, lastStatus: status },
+      ...rest,
+      isRegistered,
+      lastStatus: status,
       sinceWallMs: hasChanged ? clock.wallMs() : sinceWallMs,
     };
     if (!hasChanged) return;

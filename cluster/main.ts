@@ -93,7 +93,9 @@ async function openOwnership(
   const places = {
     own: { host: LOOPBACK, port: site.ports.redisOwn },
     partner: { host: LOOPBACK, port: site.ports.redisPartner },
-    ...{ access, clock, log },
+    access,
+    clock,
+    log,
   };
   const facts = new RedisOwnershipFacts(places);
   await facts.open();
@@ -144,7 +146,9 @@ async function keepConnectionsKnown(
   const stranded = new StrandedConnections({
     addresses: ownership.status().map(({ address }) => address),
     isHere: (address) => ownership.status().some((one) => one.address === address && one.holder === own.id),
-    ...{ facts, clock, log },
+    facts,
+    clock,
+    log,
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
     probe: (address, connections) => parts.interface.probe(address, connections),
   });
@@ -167,7 +171,11 @@ async function openStanding(
   }
   const drSite = site.nodes.filter(({ place, role }) => place === 'dr' && role === 'full');
   const watch = new StandingWatch({
-    ...{ file: standingFile(node), hasDrSite: drSite.length > 0, isPartnerFull, clock, log },
+    file: standingFile(node),
+    hasDrSite: drSite.length > 0,
+    isPartnerFull,
+    clock,
+    log,
     hasReported: () =>
       access(reportFile(node)).then(
         () => true,
@@ -267,7 +275,10 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
     ownership === null
       ? sole.map((address) => ({ address, isHeld: parts.interface.has(address) }))
       : known.map(({ address, isMaster, isOnInterface, isPathLost, generation }) => ({
-          ...{ address, isHeld: isMaster && isOnInterface, isPathLost, generation },
+          address,
+          isHeld: isMaster && isOnInterface,
+          isPathLost,
+          generation,
         }));
   const lostPaths = known
     .filter(({ isPathLost }) => isPathLost)
@@ -276,7 +287,9 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
   const daemons = health.last;
   const sentence = describeNode(daemons, serviceAddresses, alarms);
   return {
-    ...{ sentence, daemons, serviceAddresses },
+    sentence,
+    daemons,
+    serviceAddresses,
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
     islandSinceWallMs: standing?.islandSinceWallMs ?? null,
     isFenced: standing?.standing === 'fenced',
@@ -338,7 +351,8 @@ async function keepReporting(
   let isFailing = false;
   for (;;) {
     await Promise.all([
-      ...[said.health.look(), said.voters.look()],
+      said.health.look(),
+      said.voters.look(),
       said.ownership === null ? undefined : fitness.look(),
     ]);
     failure.look(said.health.last);
@@ -362,7 +376,9 @@ async function keepCopy(parts: Parts, ownership: Ownership): Promise<never> {
   const kept = new KeptCopy({
     own: openRedis(parts, site.ports.redisOwn),
     copy: openRedis(parts, site.ports.redisPartner),
-    ...{ password: parts.password, clock, log },
+    password: parts.password,
+    clock,
+    log,
   });
   for (;;) {
     const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
@@ -391,7 +407,8 @@ async function main(): Promise<void> {
     ...documents,
     clock,
     log,
-    ...{ password, access: { password } },
+    password,
+    access: { password },
     interface: new LinuxServiceAddress({ interface: node.interface, clock, log }),
   };
   const nextId = createIdSource({ node: own.id, clock, rng: systemRng() });

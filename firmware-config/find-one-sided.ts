@@ -45,7 +45,9 @@ export function findOneSided(
 ): readonly OneSided[] {
   if (nodes.length < 2) return [];
   const seats = telephony.seats.map((seat, seatIndex) => ({
-    ...{ seatIndex, departments: seat.departments, takesEmergencies: seat.takesEmergencies },
+    seatIndex,
+    departments: seat.departments,
+    takesEmergencies: seat.takesEmergencies,
     node: homeOfSeat(seat, nodes),
   }));
   const urgent = new Set(

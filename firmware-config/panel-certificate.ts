@@ -47,7 +47,10 @@ export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): L
   const key = keyOf(seed);
   const subject = commonName('Wardline');
   const rest = Buffer.concat([
-    ...[ECDSA_SHA256, subject, FOR_EVER, subject],
+    ECDSA_SHA256,
+    subject,
+    FOR_EVER,
+    subject,
     createPublicKey(key).export({ format: 'der', type: 'spki' }),
     der(0xa3, der(SEQUENCE, BASIC_CONSTRAINTS, EXTENDED_KEY_USAGE, subjectAltName(names, addresses))),
   ]);

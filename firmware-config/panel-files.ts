@@ -28,7 +28,8 @@ export interface PanelFiles {
 export function panelFiles(node: NodeDocument): PanelFiles {
   const [folder, runFolder] = [`${node.paths.data}/admin`, `${node.paths.run}/admin`];
   return {
-    ...{ folder, runFolder },
+    folder,
+    runFolder,
     tokenKey: `${folder}/token-key.pem`,
     tlsKey: `${folder}/tls-key.pem`,
     tlsCertificate: `${folder}/tls-certificate.pem`,

@@ -38,7 +38,10 @@ export function peopleOf({ callTakers, seats }: Telephony): People {
   return {
     callTakers,
     seats: seats.map(({ id, departments, skills, takesEmergencies }) => ({
-      ...{ id, departments, skills, takesEmergencies },
+      id,
+      departments,
+      skills,
+      takesEmergencies,
     })),
   };
 }

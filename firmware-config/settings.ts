@@ -11,7 +11,13 @@ export function settingsOf(telephony: Telephony): Settings {
   const { notReadyReasons, dispositions, prompts } = telephony;
   return {
     ...(hospital === undefined ? {} : { hospital }),
-    ...{ queues, dispatch, wrapUpMs, ringFirstMs, notReadyReasons, dispositions, prompts },
+    queues,
+    dispatch,
+    wrapUpMs,
+    ringFirstMs,
+    notReadyReasons,
+    dispositions,
+    prompts,
   };
 }
 

@@ -16,7 +16,10 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
   const seconds = details['seconds'];
   return {
     error: {
-      ...{ code, message, action, retryable },
+      code,
+      message,
+      action,
+      retryable,
       ...(fields === undefined ? {} : { fields }),
       ...(typeof seconds === 'number' ? { retryAfterSeconds: seconds } : {}),
     },

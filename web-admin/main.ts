@@ -83,7 +83,13 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
   const files = new DiskJournalFiles(`${panelFiles(node).folder}/journal`);
   const outbox = await Outbox.open({ files, clock, log });
   const writer = new BatchingWriter({
-    ...{ outbox, store, clock, rng, log, plan: planPanelStatements, gatherMs: GATHER_MS },
+    outbox,
+    store,
+    clock,
+    rng,
+    log,
+    plan: planPanelStatements,
+    gatherMs: GATHER_MS,
     migrate: async () => {
       await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_MS_MAX });
     },
@@ -143,7 +149,14 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
   );
   const firstCode = new FirstCode(firstCodeKey);
   const identity = new Identity({
-    ...{ node: own.id, siteId: site.siteId, book, store: accounts, tokens, firstCode, clock, rng },
+    node: own.id,
+    siteId: site.siteId,
+    book,
+    store: accounts,
+    tokens,
+    firstCode,
+    clock,
+    rng,
     journal: new OutboxIdentity(await openJournal(parts, store)),
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
@@ -170,14 +183,18 @@ function openPrompts(
     builtIn: new PromptFolder(`${node.paths.wardline}/artefacts/prompts`),
     folder: new RecordingFolder(panelFiles(node)),
     documents: new RqliteConfigurationDocuments({ store, clock, deadlineMs: STORE_MS_MAX }),
-    ...{ fetch, clock, log: log.child({ part: 'prompts' }) },
+    fetch,
+    clock,
+    log: log.child({ part: 'prompts' }),
   });
 }
 
 function openMachine({ site, node, own, clock }: Parts): MachineWatch {
   const { panel, sipTls } = site.ports;
   return new MachineWatch({
-    ...{ dataFolder: node.paths.data, address: own.address, clock },
+    dataFolder: node.paths.data,
+    address: own.address,
+    clock,
     ports: { panel, phones: sipTls },
   });
 }
@@ -194,10 +211,14 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
   const { wardline } = node.paths;
   const about = JSON.parse(await readFile(`${wardline}/package.json`, 'utf8')) as { version: string };
   return {
-    ...{ node: own, homes },
+    node: own,
+    homes,
     ...(tls === undefined ? {} : { tls }),
     settings: {
-      ...{ siteId: site.siteId, layout: site.layout, node: own.id, version: about.version },
+      siteId: site.siteId,
+      layout: site.layout,
+      node: own.id,
+      version: about.version,
       ports: site.ports,
       advertIntervalMs: site.vrrp.advertIntervalMs,
       zone: site.timeZone,
@@ -224,7 +245,16 @@ async function main(): Promise<void> {
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
   const live = new LiveWatch({
-    ...{ site, node: own.id, orders, peers, status, book, prompts, machine, clock, log },
+    site,
+    node: own.id,
+    orders,
+    peers,
+    status,
+    book,
+    prompts,
+    machine,
+    clock,
+    log,
   });
   const records = new RqliteCallRecords({ store, deadlineMs: RECORDS_MS_MAX });
   const server = buildServer(

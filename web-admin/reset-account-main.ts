@@ -35,7 +35,8 @@ async function main(): Promise<number> {
     journal: new OutboxIdentity({ put: (entry) => void entries.push(entry) }),
     passwords: argon2Passwords,
     nextId: createIdSource({ node: own.id, clock, rng }),
-    ...{ node: own.id, clock },
+    node: own.id,
+    clock,
   });
   await store.execute(entries.flatMap(planPanelStatements), STORE_MS_MAX);
   const how = account.passwordHash === undefined ? 'his own password' : `the password ${password}`;

@@ -153,7 +153,9 @@ async function addPages(server: FastifyInstance, options: PanelOptions, show: Pa
     prefix: '/assets/',
     preCompressed: true,
     // Their names are made of their content.
-    ...{ immutable: true, maxAge: ASSET_DAYS * 86_400_000, index: false },
+    immutable: true,
+    maxAge: ASSET_DAYS * 86_400_000,
+    index: false,
   });
   server.get('/', { config: { access }, schema: { hide: true } }, (_request, reply) =>
     reply.type('text/html; charset=utf-8').send(pages.template.replaceAll(NONCE_PLACE, oneNonce(reply))),

@@ -77,7 +77,8 @@ function parseDaemon(fields: Fields): DaemonStatus | undefined {
   if (name === undefined || state === undefined) return undefined;
   const { sinceWallMs } = fields;
   return {
-    ...{ name, state },
+    name,
+    state,
     ...(detail === undefined ? {} : { detail }),
     ...(typeof sinceWallMs === 'number' ? { sinceWallMs } : {}),
   };
@@ -88,7 +89,8 @@ function parseServiceAddress(fields: Fields): ServiceAddressStatus | undefined {
   if (address === undefined) return undefined;
   const { isHeld, isPathLost, generation } = fields;
   return {
-    ...{ address, isHeld: isHeld === true },
+    address,
+    isHeld: isHeld === true,
     ...(isPathLost === true ? { isPathLost } : {}),
     ...(typeof generation === 'number' ? { generation } : {}),
   };

@@ -248,9 +248,14 @@ function joined(draft: CallDraft, leg: Leg): void {
   // Who transferred the call is not needed any more.
   if (other !== undefined) draft.dismiss(other, true);
   draft.change({
-    ...{ name: 'talking', other: leg, joining: undefined, place: undefined, transfer: undefined },
-    ...{ joinsFailed: 0, caller: { ...caller, isAnswered: true } },
-    ...{ answeredWallMs: answeredWallMs ?? draft.nowWallMs },
+    name: 'talking',
+    other: leg,
+    joining: undefined,
+    place: undefined,
+    transfer: undefined,
+    joinsFailed: 0,
+    caller: { ...caller, isAnswered: true },
+    answeredWallMs: answeredWallMs ?? draft.nowWallMs,
     isEmergency: isEmergency || place?.trigger !== undefined,
   });
   if (caller.isHolding) draft.do({ kind: 'startMusic', legId: leg.legId });

@@ -26,7 +26,8 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   if (event.kind === 'legTaken') {
     const { isEmergency, departmentId } = draft.state;
     draft.change({
-      ...{ name: 'connecting', joining: { leg: event.leg, offerId: undefined } },
+      name: 'connecting',
+      joining: { leg: event.leg, offerId: undefined },
       isEmergency: isEmergency || event.isEmergency === true,
       departmentId: event.departmentId ?? departmentId,
     });

@@ -108,7 +108,9 @@ export class RtpengineMedia implements MediaPort {
     this.#options = options;
     const { url, clock, log, onEvent } = options;
     this.#ng = new NgPool({
-      ...{ url, clock, log },
+      url,
+      clock,
+      log,
       onReachable: (isReachable) => {
         onEvent({ kind: 'reachable', isReachable });
         // A relay that was restarted may have forgotten everything.
@@ -209,7 +211,10 @@ export class RtpengineMedia implements MediaPort {
     // A branch of its own: whom the call was offered to meanwhile would lose the keys that he was offered (measured).
     const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': nobody };
     const toRtp = {
-      ...{ ...call, ...this.#placeOf(leg), 'transport-protocol': TRANSPORTS.rtp, sdp: own },
+      ...call,
+      ...this.#placeOf(leg),
+      'transport-protocol': TRANSPORTS.rtp,
+      sdp: own,
       // Keys that a carrier sends as tones are heard, too; who has telephone events is not translated for it (measured).
       codec: { transcode: ['telephone-event'] },
     };
@@ -224,7 +229,10 @@ export class RtpengineMedia implements MediaPort {
       ...COMMON,
       ...this.#placeOf(leg),
       ...securityOf(profile),
-      ...{ 'call-id': mediaCallId, 'from-tag': NOBODY, 'via-branch': legTag, sdp: OFFER_OF_NOBODY },
+      'call-id': mediaCallId,
+      'from-tag': NOBODY,
+      'via-branch': legTag,
+      sdp: OFFER_OF_NOBODY,
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: TRANSCODED },
     };
@@ -242,7 +250,11 @@ export class RtpengineMedia implements MediaPort {
   async offerInside({ mediaCallId, legTag }: MediaLeg, sdp: string, branch: string): Promise<string> {
     const { loopback } = this.#options;
     return this.#offer(mediaCallId, {
-      ...{ ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': branch, sdp },
+      ...COMMON,
+      'call-id': mediaCallId,
+      'from-tag': legTag,
+      'via-branch': branch,
+      sdp,
       direction: [loopback, loopback],
     });
   }
@@ -254,7 +266,10 @@ export class RtpengineMedia implements MediaPort {
       ...COMMON,
       ...this.#placeOf(leg),
       ...securityOf(profile),
-      ...{ 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': branch, sdp: own },
+      'call-id': mediaCallId,
+      'from-tag': legTag,
+      'via-branch': branch,
+      sdp: own,
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: TRANSCODED },
     };
@@ -270,8 +285,12 @@ export class RtpengineMedia implements MediaPort {
   ): Promise<string> {
     const { mediaCallId, legTag } = leg;
     const answered = {
-      ...{ ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag },
-      ...{ 'to-tag': other.legTag, 'via-branch': other.legTag, sdp: asTalk(sdp) },
+      ...COMMON,
+      'call-id': mediaCallId,
+      'from-tag': legTag,
+      'to-tag': other.legTag,
+      'via-branch': other.legTag,
+      sdp: asTalk(sdp),
     };
     // The relay counts the packets of who waits for whoever encrypts from the offer on, who counts from his answer on. With another
     // address it begins anew (docs/media-relay.md, trap N).
@@ -292,7 +311,9 @@ export class RtpengineMedia implements MediaPort {
       ...call,
       ...this.#placeOf(leg),
       ...securityOf(profile),
-      ...{ 'from-tag': leg.legTag, 'to-tag': other.leg.legTag, sdp: own },
+      'from-tag': leg.legTag,
+      'to-tag': other.leg.legTag,
+      sdp: own,
       'transport-protocol': TRANSPORTS[profile],
       // Not more than is needed: rtpengine 10.5.3 ends with a fault at some of these offers when all codecs are asked for.
       ...(spoken === undefined || spoken === ownCodec ? {} : { codec: { transcode: [spoken] } }),
@@ -300,7 +321,9 @@ export class RtpengineMedia implements MediaPort {
     const answered = await other.answerTo(sdpOf(offer));
     const answer = await this.#ng.send('answer', {
       ...call,
-      ...{ 'from-tag': leg.legTag, 'to-tag': other.leg.legTag, sdp: asTalk(answered) },
+      'from-tag': leg.legTag,
+      'to-tag': other.leg.legTag,
+      sdp: asTalk(answered),
     });
     return completeAnswer(sdpOf(answer), sdp);
   }
@@ -309,7 +332,9 @@ export class RtpengineMedia implements MediaPort {
     await this.#block(others);
     const { file, repeatTimes } = options;
     const { duration } = await this.#ng.send('playMedia', {
-      ...{ 'call-id': leg.mediaCallId, 'from-tag': leg.legTag, file },
+      'call-id': leg.mediaCallId,
+      'from-tag': leg.legTag,
+      file,
       ...(repeatTimes === undefined ? {} : { 'repeat-times': repeatTimes }),
     });
     return { lengthMs: typeof duration === 'number' ? duration : 0 };

@@ -35,8 +35,15 @@ export class ToneParty {
     this.#packet[1] = PCMA;
     this.#packet.writeUInt32BE(rng.integer(1, 2 ** 31), 8);
     this.sdp = [
-      ...['v=0', `o=- 1 1 IN IP4 ${address}`, 's=-', `c=IN IP4 ${address}`, 't=0 0'],
-      ...[`m=audio ${String(socket.address().port)} RTP/AVP 8`, 'a=rtpmap:8 PCMA/8000', 'a=sendrecv', ''],
+      'v=0',
+      `o=- 1 1 IN IP4 ${address}`,
+      's=-',
+      `c=IN IP4 ${address}`,
+      't=0 0',
+      `m=audio ${String(socket.address().port)} RTP/AVP 8`,
+      'a=rtpmap:8 PCMA/8000',
+      'a=sendrecv',
+      '',
     ].join('\r\n');
     socket.on('message', (packet) => {
       if (packet.length > HEADER_BYTES && ((packet[1] ?? 0) & 0x7f) === PCMA) this.#hear(packet);

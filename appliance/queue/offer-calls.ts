@@ -39,7 +39,10 @@ function offerOrdinary(draft: DispatchDraft, entry: QueueEntry): boolean {
   if (department === undefined) return true;
   const { strategy, ringMs } = department;
   const seats = chooseSeats({
-    ...{ entry: withFoundSkills(draft, entry), seats: quiet, strategy, spare },
+    entry: withFoundSkills(draft, entry),
+    seats: quiet,
+    strategy,
+    spare,
     nowWallMs: draft.nowWallMs,
   });
   if (draft.isOurs(entry)) ring(draft, entry, seats, ringMs);

@@ -88,7 +88,9 @@ export function dryRunTriggers(
       return (input === 'key' || input === 'text') && word !== '' && BY_RULES.has(outcome);
     })
     .map((trigger) => ({
-      ...{ trigger, before: decideAgain(active, trigger), after: decideAgain(proposed, trigger) },
+      trigger,
+      before: decideAgain(active, trigger),
+      after: decideAgain(proposed, trigger),
     }))
     // The word was there and did nothing: it was denied (没有胸痛), and would be again.
     .filter(({ trigger: { input, outcome }, before }) => {
@@ -103,7 +105,11 @@ export function dryRunTriggers(
     same: decided.length - changed.length,
     moves: sumMoves(
       changed.map(({ trigger: { input, word }, before, after }) => ({
-        ...{ input, word, from: outcomeOf(before), to: outcomeOf(after), calls: 1 },
+        input,
+        word,
+        from: outcomeOf(before),
+        to: outcomeOf(after),
+        calls: 1,
       })),
     ),
     emergenciesLost: [...new Set(lost.map(({ trigger }) => trigger.call.callId))],

@@ -274,7 +274,8 @@ export class DrachtioSignalling implements SignallingPort {
     const { incoming } = leg;
     try {
       const answered = this.#srf.createUAS(incoming.request, incoming.response, {
-        ...{ localSdp: sdp, headers: ABILITIES },
+        localSdp: sdp,
+        headers: ABILITIES,
       });
       const dialog = await whileConnected(this.#srf, answered);
       delete leg.incoming;
@@ -613,8 +614,13 @@ export class DrachtioSignalling implements SignallingPort {
     const options = {
       method: 'REGISTER',
       headers: {
-        ...{ To: `<${aor}>`, From: `<${aor}>`, Contact: `<${contact}>`, Expires: String(expiresSeconds) },
-        ...{ 'Call-ID': sipCallId, CSeq: `${String(cseq)} REGISTER`, 'X-Send-From': localAddress },
+        To: `<${aor}>`,
+        From: `<${aor}>`,
+        Contact: `<${contact}>`,
+        Expires: String(expiresSeconds),
+        'Call-ID': sipCallId,
+        CSeq: `${String(cseq)} REGISTER`,
+        'X-Send-From': localAddress,
       },
       ...(credentials === undefined ? {} : { auth: answerOnce(credentials) }),
     };
@@ -803,7 +809,9 @@ export class DrachtioSignalling implements SignallingPort {
     this.#await(leg, request, response);
     const replaces = header(request, 'Replaces');
     listener.onIncoming({
-      ...{ callId, sipCallId, legId },
+      callId,
+      sipCallId,
+      legId,
       replaced: replaces === undefined ? undefined : replacedIn(replaces),
       source: sourceOf(request),
       listeningPort: listeningPortOf(header(request, 'Via') ?? ''),

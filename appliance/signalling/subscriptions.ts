@@ -197,7 +197,8 @@ export class Subscriptions {
     notice: Notice | undefined,
   ): Promise<void> {
     const headers = {
-      ...{ Event: event, 'Subscription-State': state },
+      Event: event,
+      'Subscription-State': state,
       ...(notice === undefined ? {} : { 'Content-Type': notice.contentType }),
     };
     const body = notice === undefined ? {} : { body: notice.body };

@@ -70,7 +70,10 @@ async function main(): Promise<void> {
     openOwnership(config, clock, log),
   ]);
   const running = await RunningEngine.open({
-    ...{ config, clock, log, rng: systemRng() },
+    config,
+    clock,
+    log,
+    rng: systemRng(),
     ...(findLost === undefined ? {} : { findLost }),
     ...(continuity === undefined ? {} : { continuity }),
   });

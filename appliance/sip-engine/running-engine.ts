@@ -79,8 +79,14 @@ function machineAddresses(): string[] {
 function settingsOf(config: EngineConfig): EngineSettings {
   const { timers, mtu, natDetection, peers, sessionTimers, limits, pendingInviteMs } = config;
   return {
-    ...{ t1Ms: timers.t1Ms, t2Ms: timers.t2Ms, mtu, natDetection, sessionTimers, pendingInviteMs },
-    ...{ peers, dialogsMax: limits.dialogsMax },
+    t1Ms: timers.t1Ms,
+    t2Ms: timers.t2Ms,
+    mtu,
+    natDetection,
+    sessionTimers,
+    pendingInviteMs,
+    peers,
+    dialogsMax: limits.dialogsMax,
     ...(config.fallback === undefined ? {} : { fallback: config.fallback }),
     ...(config.outboundProxy === undefined ? {} : { outboundProxy: hopText(config.outboundProxy) }),
     ...(config.server === undefined ? {} : { server: config.server }),
@@ -119,7 +125,12 @@ export class RunningEngine {
     const tls = readTlsMaterial(config);
     const rate = limits.datagramsPerSecondPerSource === 0 ? Infinity : limits.datagramsPerSecondPerSource;
     const transport = new TransportLayer({
-      ...{ clock, rng, log, gate, listens: places, ...(tls === undefined ? {} : { tls }) },
+      clock,
+      rng,
+      log,
+      gate,
+      listens: places,
+      ...(tls === undefined ? {} : { tls }),
       limits: {
         connectionsMax: limits.connectionsMax,
         connectionsPerSourceMax: limits.connectionsPerSource,
@@ -172,7 +183,11 @@ export class RunningEngine {
     this.#watch = new MessageWatch(metrics, this.#trace);
     this.#control = this.#makeControl();
     const requests = openRequestGate({
-      ...{ clock, log, config, metrics, control: this.#control },
+      clock,
+      log,
+      config,
+      metrics,
+      control: this.#control,
       penalise: (address) => {
         transport.penalise(address);
       },
@@ -182,7 +197,11 @@ export class RunningEngine {
     });
     this.#digest = requests.digest;
     this.engine = new SipEngine({
-      ...{ clock, rng, log, identities, settings: settingsOf(config) },
+      clock,
+      rng,
+      log,
+      identities,
+      settings: settingsOf(config),
       transactionSettings: config.timers,
       transactionsMax: config.limits.transactionsMax,
       bindingsMax: BINDINGS_MAX,
@@ -206,7 +225,8 @@ export class RunningEngine {
       log.warn({ state }, 'the way to the partner has changed');
     });
     this.#metricsServer = new MetricsServer({
-      ...{ clock, log },
+      clock,
+      log,
       metrics: { contentType: metrics.contentType, text: () => metrics.text() },
       health: () => ({
         ok: !this.#lag.isOverloaded,
@@ -280,8 +300,12 @@ export class RunningEngine {
     if (config.admin !== undefined) {
       const { engine } = this;
       const methods = adminMethods({
-        ...{ engine, continuity, transport: this.#transport, control: this.#control },
-        ...{ trace: this.#trace, lag: this.#lag },
+        engine,
+        continuity,
+        transport: this.#transport,
+        control: this.#control,
+        trace: this.#trace,
+        lag: this.#lag,
         findAddress: (addressId) => config.serviceAddresses.find(({ id }) => id === addressId)?.address,
       });
       // Whoever may look into its folder may order a takeover: call control.
@@ -327,7 +351,10 @@ export class RunningEngine {
   #makeControl(): ControlServer {
     const { clock, rng, log, config } = this.#parts;
     return new ControlServer({
-      ...{ clock, rng, log, secret: config.secret },
+      clock,
+      rng,
+      log,
+      secret: config.secret,
       greeting: () => ({
         hostports: this.#identities.externalHostPorts,
         localHostports: this.#identities.internalHostPorts,

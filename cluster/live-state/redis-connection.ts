@@ -124,7 +124,8 @@ export class RedisConnection {
     const { tls, ...credentials } = access;
     const socket = { host, port, connectTimeout: deadlineMs, reconnectStrategy: () => RECONNECT_MS };
     const client: Client = PATTERN.duplicate({
-      ...{ ...credentials, database },
+      ...credentials,
+      database,
       socket: tls === undefined ? socket : { ...tls, ...socket, tls: true },
       disableOfflineQueue: true,
     });

@@ -69,7 +69,8 @@ export class RelayRecords {
   #listen(options: RelayRecordsOptions, onWritten: (mediaCallId: string) => void): RedisConnection {
     const channel = `__keyevent@${String(options.database)}__:set`;
     const connection = new RedisConnection({
-      ...{ ...options, deadlineMs: DEADLINE_MS },
+      ...options,
+      deadlineMs: DEADLINE_MS,
       // Again after each reconnect: the same listener counts once.
       onUp: () => {
         connection

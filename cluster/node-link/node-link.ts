@@ -10,7 +10,7 @@
  * partner reads slowly.
  */
 import { createHmac } from 'node:crypto';
-import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
+import { connect, createServer, type ConnectionOptions, type Server, type TLSSocket } from 'node:tls';
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 
@@ -147,13 +147,17 @@ export class NodeLink {
 
   #dial(): void {
     const { own, partner, port, clock, log } = this.#options;
-    const socket = connect({
+    // tls.connect passes localAddress to net.connect, but @types/node does not declare it.
+    const tlsOptions: ConnectionOptions & { localAddress: string } = {
       ...LINK_TLS,
-      ...{ host: partner.address, port, localAddress: own.address },
+      host: partner.address,
+      port,
+      localAddress: own.address,
       pskCallback: () => ({ psk: this.#key, identity: own.id }),
       // A key that both have proves more than a name in a certificate.
       checkServerIdentity: () => undefined,
-    });
+    };
+    const socket = connect(tlsOptions);
     this.#socket = socket;
     const deadline = clock.schedule(DIAL_MS_MAX, () => socket.destroy());
     socket.once('secureConnect', () => {

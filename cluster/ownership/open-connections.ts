@@ -48,7 +48,9 @@ export function writeConnections(connections: readonly OpenConnection[]): string
 export function parseConnections(text: string | undefined): readonly OpenConnection[] {
   return [...(text ?? '').matchAll(/(\d{1,5})-(\d{1,3}(?:\.\d{1,3}){3}):(\d{1,5})/g)].map(
     ([, localPort, remoteAddress = '', remotePort]) => ({
-      ...{ localPort: Number(localPort), remoteAddress, remotePort: Number(remotePort) },
+      localPort: Number(localPort),
+      remoteAddress,
+      remotePort: Number(remotePort),
     }),
   );
 }

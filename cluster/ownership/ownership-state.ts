@@ -234,8 +234,16 @@ function to(
   const move = moveId === undefined ? {} : { moveId };
   const planned = name === 'Settled' && moment.state.isPlanned ? { isPlanned: true as const } : {};
   const state = {
-    ...{ name, sinceMs: moment.nowMs, generation, holder, yields, yieldsAnswered, ownedFrom, cutOffIn },
-    ...{ ...move, ...planned },
+    name,
+    sinceMs: moment.nowMs,
+    generation,
+    holder,
+    yields,
+    yieldsAnswered,
+    ownedFrom,
+    cutOffIn,
+    ...move,
+    ...planned,
   };
   return { state, effects };
 }

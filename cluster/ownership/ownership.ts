@@ -540,7 +540,8 @@ export class Ownership {
         const { clock, whyUnfit, isIsland } = this.#options;
         const unfit = whyUnfit();
         const own = {
-          ...{ beat: this.#beat, wallMs: clock.wallMs() },
+          beat: this.#beat,
+          wallMs: clock.wallMs(),
           ...(unfit === undefined ? {} : { unfit }),
           ...(isIsland() ? { isIsland: true as const } : {}),
         };

@@ -3,7 +3,7 @@
  * the key of the site can neither ask nor answer.
  */
 import { createHmac } from 'node:crypto';
-import { connect, createServer } from 'node:tls';
+import { connect, createServer, type ConnectionOptions } from 'node:tls';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { LINK_TLS } from '../node-link/node-link.js';
@@ -68,12 +68,17 @@ export function askDrSite(
 ): Promise<DrStanding | undefined> {
   return new Promise((resolve) => {
     let text = '';
-    const socket = connect({
-      ...{ ...LINK_TLS, host: address, port, localAddress: own.address },
+    // tls.connect passes localAddress to net.connect, but @types/node does not declare it.
+    const tlsOptions: ConnectionOptions & { localAddress: string } = {
+      ...LINK_TLS,
+      host: address,
+      port,
+      localAddress: own.address,
       pskCallback: () => ({ psk: keyOf(siteKey), identity: own.id }),
       // The key proves more than a name in a certificate.
       checkServerIdentity: () => undefined,
-    });
+    };
+    const socket = connect(tlsOptions);
     const end = (): void => {
       timer.cancel();
       socket.destroy();

@@ -108,7 +108,9 @@ export class BatchingWriter {
     const { outbox, refused } = this.#options;
     const { entries, bytes, oldestAgeMs } = outbox.status();
     return {
-      ...{ entries, bytes, oldestAgeMs },
+      entries,
+      bytes,
+      oldestAgeMs,
       isStoreReachable: this.#isStoreReachable,
       lastError: this.#lastError,
       refused: refused.count,
@@ -227,7 +229,12 @@ export class BatchingWriter {
         throw error;
       });
     return retry(attempt, {
-      ...{ what, clock, rng, delayMs, delayMsMax, signal },
+      what,
+      clock,
+      rng,
+      delayMs,
+      delayMsMax,
+      signal,
       deadlineMs: Infinity,
       attemptsMax: Infinity,
       isRetryable: () => true,

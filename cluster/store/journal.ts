@@ -289,7 +289,11 @@ class Findings {
     if (tornLines > 0) log.warn({ tornLines }, 'the journal ends in a line that was never finished');
     const bytes = open.reduce((sum, size) => sum + size, 0);
     return {
-      ...{ entries: open.length, bytes, tornLines, damagedLines, unreadable },
+      entries: open.length,
+      bytes,
+      tornLines,
+      damagedLines,
+      unreadable,
       lastPutWallMs: this.#lastPutWallMs,
     };
   }

@@ -63,7 +63,11 @@ export class OutboxCallRecords implements CallRecordPort {
     const known = this.#open.get(callId);
     const row: CallRow = {
       ...(known ?? UNKNOWN),
-      ...{ call_id: callId, node: this.#options.node, direction, caller, dialled },
+      call_id: callId,
+      node: this.#options.node,
+      direction,
+      caller,
+      dialled,
       generation: Math.max(generation, known?.generation ?? 0),
       revision: this.#stamp(),
       opened_wall_ms: Math.floor(openedWallMs),
@@ -190,8 +194,17 @@ export class OutboxCallRecords implements CallRecordPort {
 
 /** A call of which nothing is known yet. */
 const UNKNOWN = {
-  ...{ department: null, priority: 0, is_emergency: 0, answered_wall_ms: null, ended_wall_ms: null },
-  ...{ waited_ms: null, talked_ms: null, seat: null, call_taker: null, end_reason: null, mos: null },
+  department: null,
+  priority: 0,
+  is_emergency: 0,
+  answered_wall_ms: null,
+  ended_wall_ms: null,
+  waited_ms: null,
+  talked_ms: null,
+  seat: null,
+  call_taker: null,
+  end_reason: null,
+  mos: null,
   recording: null,
 };
 

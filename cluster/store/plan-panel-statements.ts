@@ -24,7 +24,14 @@ export function auditStatement(entry: AuditEntry): Statement {
   return [
     `INSERT INTO panel_audit (entry_id, node, wall_ms, actor, action, subject, outcome, detail)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
-    ...[entryId, node, Math.floor(wallMs), actor, action, subject, outcome, JSON.stringify(detail)],
+    entryId,
+    node,
+    Math.floor(wallMs),
+    actor,
+    action,
+    subject,
+    outcome,
+    JSON.stringify(detail),
   ];
 }
 
@@ -34,7 +41,8 @@ const PLANS: PanelPlans = {
     [
       `INSERT INTO session_revocations (subject, before_wall_ms) VALUES (?, ?)
        ON CONFLICT (subject) DO UPDATE SET before_wall_ms = MAX(before_wall_ms, excluded.before_wall_ms)`,
-      ...[subject, Math.floor(beforeWallMs)],
+      subject,
+      Math.floor(beforeWallMs),
     ],
   ],
   approval: (record) => [
@@ -43,7 +51,10 @@ const PLANS: PanelPlans = {
        ON CONFLICT (approval_id) DO UPDATE SET revision = excluded.revision, json = excluded.json
        WHERE (excluded.revision, json_extract(excluded.json, '$.state'), excluded.json)
          > (approvals.revision, json_extract(approvals.json, '$.state'), approvals.json)`,
-      ...[record.approvalId, record.revision, Math.floor(record.requestedWallMs), JSON.stringify(record)],
+      record.approvalId,
+      record.revision,
+      Math.floor(record.requestedWallMs),
+      JSON.stringify(record),
     ],
   ],
 };

@@ -90,7 +90,8 @@ export function planFindTriggers({ fromWallMs, toWallMs, before, limit }: Trigge
   return [
     `SELECT ${columns} FROM trigger_log JOIN calls USING (call_id) WHERE ${where}${isBefore} ` +
       'ORDER BY wall_ms DESC, trigger_id DESC LIMIT ?',
-    ...[fromWallMs, toWallMs],
+    fromWallMs,
+    toWallMs,
     ...(before === undefined ? [] : [before.wallMs, before.triggerId]),
     limit,
   ];
@@ -180,7 +181,8 @@ export class RqliteCallRecords implements CallRecordReadPort {
   async findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]> {
     return (await this.#query(planFindTriggers(filter))).map((row) => ({
       ...triggerOf(row),
-      ...{ dialled: text(row['dialled']), caller: text(row['caller']) },
+      dialled: text(row['dialled']),
+      caller: text(row['caller']),
       openedWallMs: Number(row['opened_wall_ms']),
     }));
   }

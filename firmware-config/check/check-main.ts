@@ -81,7 +81,10 @@ async function main(): Promise<number> {
   if (calls !== undefined) await refuseForgottenChanges({ ...calls, site }, `${node.paths.data}/calls`);
   const { mtimeMs: builtAtMs } = await stat(fileURLToPath(import.meta.url));
   const facts = await readWorldFacts({
-    ...{ site, node, wallMs: new RealClock().wallMs(), builtAtMs },
+    site,
+    node,
+    wallMs: new RealClock().wallMs(),
+    builtAtMs,
     ...(calls === undefined ? {} : { telephony: calls.telephony }),
   });
   if (args.renderFolder !== undefined) {

@@ -68,7 +68,10 @@ export function planPhones(
   ): Phone => {
     const isEncrypted = media === 'srtp';
     return {
-      ...{ extension, password, user, isEncrypted },
+      extension,
+      password,
+      user,
+      isEncrypted,
       servers: addressesOf(site, 'site', dispatchNode),
       drServers: addressesOf(site, 'dr', undefined),
       port: isEncrypted ? site.ports.sipTls : site.ports.sip,

@@ -66,7 +66,9 @@ export function renderSipEngineJson(
     listen: listens(site, node),
     serviceAddresses: serviceAddresses(site, node),
     tls: {
-      ...{ keyFile: files.tlsKey, certFile: files.tlsCertificate, ticketKeysFile: files.ticketKeys },
+      keyFile: files.tlsKey,
+      certFile: files.tlsCertificate,
+      ticketKeysFile: files.ticketKeys,
       ...node.sipTls,
     },
     digest: {

@@ -253,7 +253,9 @@ export const TelephonyDocumentSchema = Type.Object(
       description: 'Give 64 digits 0-9 and a-f that nobody knows, such as "openssl rand -hex 32" prints.',
     }),
     digestAlgorithms: Type.Array(Type.Enum(['SHA-256', 'MD5'], { description: 'Use "SHA-256" or "MD5".' }), {
-      ...{ minItems: 1, maxItems: 2, uniqueItems: true },
+      minItems: 1,
+      maxItems: 2,
+      uniqueItems: true,
       default: [...TELEPHONY_DEFAULTS.digestAlgorithms],
       description: 'List "MD5", "SHA-256", or both in the order in which phones are offered them.',
     }),

@@ -19,7 +19,11 @@ export function makeCertificate(
   const { id, address, serviceAddress } = getNode(site, node.nodeId);
   const services = site.nodes.flatMap((one) => one.serviceAddress ?? []);
   const names = [
-    ...['DNS:localhost', 'DNS:wardline', `DNS:wardline-${id}`, 'IP:127.0.0.1', `IP:${address}`],
+    'DNS:localhost',
+    'DNS:wardline',
+    `DNS:wardline-${id}`,
+    'IP:127.0.0.1',
+    `IP:${address}`,
     ...services.map((one) => `IP:${one}`),
   ];
   const script =

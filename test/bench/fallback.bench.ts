@@ -33,7 +33,10 @@ const TRIAL_MS_MAX = 60_000;
 export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(4, 1), async (box, _phones, trunk) => {
     await trunk.open({
-      ...{ agent: 'carrier', address: '10.77.0.20', port: 5060, rtpEvery: 0 },
+      agent: 'carrier',
+      address: '10.77.0.20',
+      port: 5060,
+      rtpEvery: 0,
       server: { address: SERVICE_ADDRESSES.a, port: 5060 },
     });
     for (let trial = 1; trial <= context.trials; trial += 1) {

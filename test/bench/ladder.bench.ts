@@ -118,8 +118,12 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(SEATS * 2, SEATS), async (box, phones, trunk) => {
     for (const [index, [node, address]] of Object.entries(CARRIERS).entries())
       await trunk.open({
-        ...{ agent: `carrier-${node}`, address: '10.77.0.20', port: 5060 + index * 10, hz: CARRIER_HZ },
-        ...{ server: { address, port: 5060 }, policy: { kind: 'answer', afterMs: 0 } },
+        agent: `carrier-${node}`,
+        address: '10.77.0.20',
+        port: 5060 + index * 10,
+        hz: CARRIER_HZ,
+        server: { address, port: 5060 },
+        policy: { kind: 'answer', afterMs: 0 },
       });
     const staff = async (node: string, address: string): Promise<void> => {
       const seats = largeSeats(SEATS * 2).filter((seat) => seat.node === node);

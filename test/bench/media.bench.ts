@@ -41,8 +41,10 @@ class Talk {
       .slice(RESERVED)
       .entries()) {
       await this.#phones.open({
-        ...{ agent: extension, password: PASSWORD, rtpEvery: RTP_EVERY },
-        ...{ address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}` },
+        agent: extension,
+        password: PASSWORD,
+        rtpEvery: RTP_EVERY,
+        address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}`,
         policy: { kind: 'answer', afterMs: 0 },
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       });
@@ -51,12 +53,18 @@ class Talk {
     }
     for (const [index, node] of SITE_NODES.entries())
       await this.#trunk.open({
-        ...{ agent: `carrier-${node}`, address: '10.77.0.20', port: 5060 + index * 10, rtpEvery: RTP_EVERY },
+        agent: `carrier-${node}`,
+        address: '10.77.0.20',
+        port: 5060 + index * 10,
+        rtpEvery: RTP_EVERY,
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       });
     const beside = { address: '10.77.0.115', port: 5090 };
     await this.#phones.open({
-      ...{ agent: 'beside', ...beside, rtpEvery: RTP_EVERY, policy: { kind: 'answer', afterMs: 0 } },
+      agent: 'beside',
+      ...beside,
+      rtpEvery: RTP_EVERY,
+      policy: { kind: 'answer', afterMs: 0 },
       server: { address: SERVICE_ADDRESSES.a, port: 5060 },
     });
     await this.#trunk.call('carrier-a', 'sip:beside@10.77.0.115:5090');

@@ -40,7 +40,10 @@ async function plugIn(phones: UaFarm, { extension, node }: LargeSeat, index: num
   const port = protocol === 'tls' ? 5061 : 5060;
   const other: SiteNodeId = node === 'a' ? 'b' : 'a';
   await phones.open({
-    ...{ agent: extension, password: PASSWORD, protocol, rtpEvery: 0 },
+    agent: extension,
+    password: PASSWORD,
+    protocol,
+    rtpEvery: 0,
     address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}`,
     server: { address: SERVICE_ADDRESSES[node], port },
     backup: { address: SERVICE_ADDRESSES[other], port },

@@ -116,17 +116,30 @@ function plans({ quick }: BenchContext): readonly Plan[] {
   const seconds = quick ? 5 : 15;
   return [
     {
-      ...{ kind: 'uas', callsPerSecond: 100, seconds, cpu: 'uasCpuMsPerCall' },
-      ...{ engineCpu: 'uasEngineCpuMsPerCall', share: 'uasEngineShare', setup: 'uasSetupMs' },
+      kind: 'uas',
+      callsPerSecond: 100,
+      seconds,
+      cpu: 'uasCpuMsPerCall',
+      engineCpu: 'uasEngineCpuMsPerCall',
+      share: 'uasEngineShare',
+      setup: 'uasSetupMs',
     },
     { kind: 'uas', callsPerSecond: 200, seconds, cpu: 'uasCpuMsPerCallAt200' },
     { kind: 'uas', callsPerSecond: 400, seconds, cpu: 'uasCpuMsPerCallAt400' },
     {
-      ...{ kind: 'b2bua', callsPerSecond: 100, seconds, cpu: 'b2buaCpuMsPerCall' },
-      ...{ engineCpu: 'b2buaEngineCpuMsPerCall', share: 'b2buaEngineShare', setup: 'b2buaSetupMs' },
+      kind: 'b2bua',
+      callsPerSecond: 100,
+      seconds,
+      cpu: 'b2buaCpuMsPerCall',
+      engineCpu: 'b2buaEngineCpuMsPerCall',
+      share: 'b2buaEngineShare',
+      setup: 'b2buaSetupMs',
     },
     {
-      ...{ kind: 'b2bua', callsPerSecond: 200, seconds: quick ? 5 : 60, cpu: 'b2buaCpuMsPerCallAt200' },
+      kind: 'b2bua',
+      callsPerSecond: 200,
+      seconds: quick ? 5 : 60,
+      cpu: 'b2buaCpuMsPerCallAt200',
       setup: 'b2buaSetupMsAt200',
     },
   ];

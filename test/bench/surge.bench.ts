@@ -28,8 +28,12 @@ export const trials = { full: 1, quick: 1 };
 
 const SCALE = 30;
 const RULES: SurgeRules = {
-  ...{ nodes: SITE_NODES, seats: 27, reserve: 1 },
-  ...{ handlingMs: 180_000, erlang: 67.5, emergencyShare: 0.1 },
+  nodes: SITE_NODES,
+  seats: 27,
+  reserve: 1,
+  handlingMs: 180_000,
+  erlang: 67.5,
+  emergencyShare: 0.1,
   // Somebody always waits; more of them would only hear music.
   waitingMax: 20,
 };
@@ -41,7 +45,9 @@ const SOON_MS = 10_000;
 const LAST_MS = 3000;
 /** Of call control, counted by the clock of the machine: in the surge nobody is free to ring everywhere, and nobody answers outside. */
 const dispatch = {
-  ...{ reserve: RULES.reserve, emergencyRingAllAfterMs: 60_000, emergencyOutsideAfterMs: 120_000 },
+  reserve: RULES.reserve,
+  emergencyRingAllAfterMs: 60_000,
+  emergencyOutsideAfterMs: 120_000,
 };
 
 class Surge {

@@ -143,7 +143,8 @@ export async function run(context: BenchContext): Promise<void> {
       const reading = readPanel(box, {
         cookie: cookies.map(({ name: key, value }) => `${key}=${value}`).join('; '),
         seconds: context.quick ? SECONDS.quick : SECONDS.full,
-        ...{ url: URL, perSecond: REQUESTS_PER_SECOND },
+        url: URL,
+        perSecond: REQUESTS_PER_SECOND,
       });
       await measureRing(context, [phones, trunk], 'seatRingMs');
       const { answersMs, failed } = await reading;

@@ -105,7 +105,8 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
 
   before(async (t) => {
     pages = await PagesBrowser.open({
-      ...{ roles: ['callTaker', 'dutyManager', 'operations'], zone: 'America/New_York' },
+      roles: ['callTaker', 'dutyManager', 'operations'],
+      zone: 'America/New_York',
     });
     pages.panel.answers.set('directory', {
       ...EXAMPLE_DIRECTORY,
@@ -132,8 +133,14 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
   it('tell times with their day, and by the clock of the hospital', async () => {
     const { page } = pages;
     const test = {
-      ...{ number: '01065129120', trunkId: 'main', outcome: null, status: null, returnedMs: null },
-      ...{ atWallMs: Date.UTC(2026, 0, 2, 20), failuresInARow: 0, isOverdue: false },
+      number: '01065129120',
+      trunkId: 'main',
+      outcome: null,
+      status: null,
+      returnedMs: null,
+      atWallMs: Date.UTC(2026, 0, 2, 20),
+      failuresInARow: 0,
+      isOverdue: false,
     };
     await pages.goTo('trunks', { tests: [test] });
     await page.getByText('2026-01-03 04:00:00').waitFor();
@@ -164,9 +171,20 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     const { page } = pages;
     const sinceWallMs = Date.now() - MINUTE_MS;
     const call = {
-      ...{ callId: 'k-1', node: 'a', state: 'callback', direction: 'inbound', dialled: '' },
-      ...{ departmentId: 'emergency', priority: 0, openedWallMs: sinceWallMs, waitingSinceWallMs: null },
-      ...{ other: null, position: null, ringingSeatIds: [], isMoved: false, callback: 'givenUp' as const },
+      callId: 'k-1',
+      node: 'a',
+      state: 'callback',
+      direction: 'inbound',
+      dialled: '',
+      departmentId: 'emergency',
+      priority: 0,
+      openedWallMs: sinceWallMs,
+      waitingSinceWallMs: null,
+      other: null,
+      position: null,
+      ringingSeatIds: [],
+      isMoved: false,
+      callback: 'givenUp' as const,
       caller: { kind: 'trunk' as const, number: '13800138000', trunkId: 'main', seatId: '' },
       emergency: { trigger: 'lost', sinceWallMs, isOutside: false },
     };
@@ -224,9 +242,21 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
   it('export the calls that the form asks for, and show no calls of the question before', async () => {
     const { page, panel } = pages;
     panel.records.push({
-      ...{ callId: 'c1', node: 'a', direction: 'inbound', caller: '13900000000', dialled: '010' },
-      ...{ department: 'reception', isEmergency: false, openedWallMs: Date.now(), endedWallMs: null },
-      ...{ waitedMs: 0, talkedMs: null, endReason: null, mos: null, disposition: null, callTaker: null },
+      callId: 'c1',
+      node: 'a',
+      direction: 'inbound',
+      caller: '13900000000',
+      dialled: '010',
+      department: 'reception',
+      isEmergency: false,
+      openedWallMs: Date.now(),
+      endedWallMs: null,
+      waitedMs: 0,
+      talkedMs: null,
+      endReason: null,
+      mos: null,
+      disposition: null,
+      callTaker: null,
     } as never);
     await pages.goTo('calls');
     await page.getByRole('tab', { name: '通话记录' }).click();
@@ -246,7 +276,9 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     const { page, panel } = pages;
     const cookie = await panel.logIn(['operations']);
     await panel.server.inject({
-      ...{ method: 'POST', url: '/api/approvals', headers: panel.headers(cookie) },
+      method: 'POST',
+      url: '/api/approvals',
+      headers: panel.headers(cookie),
       payload: { kind: 'general', subject: 'x', reason: 'y', hours: 1 },
     });
     let decisions = 0;

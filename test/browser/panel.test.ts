@@ -25,8 +25,17 @@ const WINDOWS = [
   [1440, 900],
 ] as const;
 const ROUTES = [
-  ...['overview', 'calls', 'people', 'nodes', 'routing', 'trunks', 'prompts', 'approvals', 'accounts'],
-  ...['settings', 'wall'],
+  'overview',
+  'calls',
+  'people',
+  'nodes',
+  'routing',
+  'trunks',
+  'prompts',
+  'approvals',
+  'accounts',
+  'settings',
+  'wall',
 ];
 /** Of a page, whatever the hospital has written into it. */
 const OWN_TEXTS = ['h1', 'h2', 'h3', 'th', 'label', 'button', 'dt', '.hint', '[role=tab]', '[role=alert]']

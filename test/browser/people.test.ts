@@ -252,14 +252,26 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
   it('what nobody decides in time can be decided no more', async () => {
     const nowMs = Date.now();
     const record: ApprovalRecord = {
-      ...{ approvalId: 'of-yesterday', revision: 1, kind: 'general', details: {} },
-      ...{ sentence: '昨夜的申请', reason: '无人处理', requestedBy: 'somebody', state: 'pending' },
-      ...{ requestedWallMs: nowMs - 60_000, expiresWallMs: nowMs + LEFT_MS },
-      ...{ decidedBy: null, decidedWallMs: null, decisionNote: null },
+      approvalId: 'of-yesterday',
+      revision: 1,
+      kind: 'general',
+      details: {},
+      sentence: '昨夜的申请',
+      reason: '无人处理',
+      requestedBy: 'somebody',
+      state: 'pending',
+      requestedWallMs: nowMs - 60_000,
+      expiresWallMs: nowMs + LEFT_MS,
+      decidedBy: null,
+      decidedWallMs: null,
+      decisionNote: null,
     };
     const statement = [
       'INSERT INTO approvals (approval_id, revision, requested_wall_ms, json) VALUES (?, ?, ?, ?)',
-      ...[record.approvalId, record.revision, record.requestedWallMs, JSON.stringify(record)],
+      record.approvalId,
+      record.revision,
+      record.requestedWallMs,
+      JSON.stringify(record),
     ];
     const url = `http://${NODE_ADDRESSES['a'] ?? ''}:4001/db/execute`;
     const words = ['curl', '-s', '-H', 'Content-Type: application/json', '-d', JSON.stringify([statement])];

@@ -59,7 +59,9 @@ async function openReal(t: TestContext): Promise<Subject & { readonly client: Rq
   const { client } = await startRqlited(t);
   const parts = await openParts(t, client);
   return {
-    ...{ client, records: parts.records, whenWritten: () => whenWritten(parts) },
+    client,
+    records: parts.records,
+    whenWritten: () => whenWritten(parts),
     reader: new RqliteCallRecords({ store: client, deadlineMs: DEADLINE_MS }),
     callbacks: new RqliteCallbacks({ store: client, deadlineMs: DEADLINE_MS }),
   };
@@ -105,10 +107,24 @@ function describeHistory(name: string, open: OpenSubject): void {
       const history = await reader.findCall('c1');
       const { endedWallMs, talkedMs, ...known } = history?.call ?? {};
       assert.equal(known, {
-        ...{ callId: 'c1', node: 'a', generation: 1, direction: 'inbound', caller: '13800000000' },
-        ...{ dialled: '62001', department: '发热门诊', priority: 2, isEmergency: false, openedWallMs },
-        ...{ answeredWallMs, waitedMs: 3000, seat: '12', callTaker: null, endReason: 'completed', mos: 4.25 },
-        ...{ recording: false, disposition: 'referral' },
+        callId: 'c1',
+        node: 'a',
+        generation: 1,
+        direction: 'inbound',
+        caller: '13800000000',
+        dialled: '62001',
+        department: '发热门诊',
+        priority: 2,
+        isEmergency: false,
+        openedWallMs,
+        answeredWallMs,
+        waitedMs: 3000,
+        seat: '12',
+        callTaker: null,
+        endReason: 'completed',
+        mos: 4.25,
+        recording: false,
+        disposition: 'referral',
       });
       assert.is(Math.floor(talkedMs ?? 0), Math.floor((endedWallMs ?? 0) - answeredWallMs));
       assert.equal(
@@ -138,7 +154,12 @@ function describeTriggers(name: string, open: OpenSubject): void {
       const openedWallMs = Math.floor(clock.wallMs()) - 5000;
       records.open(call('c1', openedWallMs));
       const trigger = {
-        ...{ input: 'key', word: '1', source: 'call', confidence: 1, reason: 'rule 1', outcome: 'done' },
+        input: 'key',
+        word: '1',
+        source: 'call',
+        confidence: 1,
+        reason: 'rule 1',
+        outcome: 'done',
       };
       const told = { t1: 'c1', t2: 'c1', t3: 'unknown' };
       for (const [triggerId, callId] of Object.entries(told))
@@ -172,7 +193,10 @@ function describePlaces(name: string, open: OpenSubject): void {
         department: '发热门诊',
         priority: 0,
         number: '1',
-        ...{ skills: ['english'], trigger: undefined, trunkId: 'carrier', home: 'a' },
+        skills: ['english'],
+        trigger: undefined,
+        trunkId: 'carrier',
+        home: 'a',
         reason: 'asked',
       };
       const place = { ...base, arrivedWallMs: openedWallMs, state: 'waiting', attempts: 0 } as const;
@@ -314,17 +338,24 @@ spec('the tables of the store', { deadlineMs: 60_000 }, (it) => {
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const row = {
-      ...{
-        call_id: 'c1',
-        node: 'a',
-        direction: 'inbound',
-        caller: '1',
-        dialled: '2',
-        department: null,
-        priority: 0,
-      },
-      ...{ is_emergency: 0, opened_wall_ms: 5, answered_wall_ms: null, ended_wall_ms: null, waited_ms: null },
-      ...{ talked_ms: null, seat: null, call_taker: null, end_reason: null, mos: null, recording: null },
+      call_id: 'c1',
+      node: 'a',
+      direction: 'inbound',
+      caller: '1',
+      dialled: '2',
+      department: null,
+      priority: 0,
+      is_emergency: 0,
+      opened_wall_ms: 5,
+      answered_wall_ms: null,
+      ended_wall_ms: null,
+      waited_ms: null,
+      talked_ms: null,
+      seat: null,
+      call_taker: null,
+      end_reason: null,
+      mos: null,
+      recording: null,
     };
     const write = (generation: number, revision: number, endReason: string | null): Promise<void> =>
       client.execute(

@@ -246,7 +246,8 @@ for (const [name, open] of IMPLEMENTATIONS) {
       }
       await writing;
       await whenPartnerReads(b, {
-        ...{ earlier: '300', later: '300' },
+        earlier: '300',
+        later: '300',
         ...Object.fromEntries([0, 1, 2, 3, 4].map((filler) => [`filler-${String(filler)}`, '300'])),
       });
     });

@@ -20,7 +20,11 @@ spec('the sign-in page of the hospital', { deadlineMs: 60_000 }, (it) => {
     ] as const) {
       const { url, pending } = await signIn.begin(PANEL_URL);
       assert.equal(await signIn.finish(await visit(url, factors), pending), {
-        ...{ from: 'oidc', subject: 'person 42', name: 'sun.li', displayName: '孙丽', hasSecondFactor },
+        from: 'oidc',
+        subject: 'person 42',
+        name: 'sun.li',
+        displayName: '孙丽',
+        hasSecondFactor,
         groups: ['nurses', 'choir'],
       });
     }

@@ -71,8 +71,14 @@ spec('orders for the relay', { deadlineMs: 40_000 }, (it) => {
   it('that were given up, and questions after its health, do not keep it busy when it goes on', async (t) => {
     const { relay } = await open(t);
     const media = new RtpengineMedia({
-      ...{ url: relay.url, loopback: 'lo', interfaceOf: () => 'lo', dtmfPort: 0, clock, log },
-      ...{ readCopy: () => Promise.resolve(false), onEvent: () => undefined },
+      url: relay.url,
+      loopback: 'lo',
+      interfaceOf: () => 'lo',
+      dtmfPort: 0,
+      clock,
+      log,
+      readCopy: () => Promise.resolve(false),
+      onEvent: () => undefined,
     });
     const probe = rtpengineProbe(Number(new URL(relay.url).port));
     const ask = async (): Promise<readonly string[]> =>

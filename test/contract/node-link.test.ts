@@ -30,7 +30,12 @@ class End {
 
   constructor(own: typeof A, partner: typeof A, port: number, siteKey: Buffer, ownClock = clock) {
     this.link = new NodeLink({
-      ...{ own, partner, port, siteKey, clock: ownClock, log },
+      own,
+      partner,
+      port,
+      siteKey,
+      clock: ownClock,
+      log,
       onUp: () => {
         this.ups += 1;
       },

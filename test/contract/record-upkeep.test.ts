@@ -10,10 +10,26 @@ import { startRqlited } from '../support/store/rqlited-group.js';
 
 const DEADLINE_MS = 3000;
 const ROW: CallRow = {
-  ...{ call_id: '', node: 'a', generation: 1, revision: 5, direction: 'inbound', caller: '1', dialled: '2' },
-  ...{ department: null, priority: 0, is_emergency: 0, opened_wall_ms: 5, answered_wall_ms: null },
-  ...{ ended_wall_ms: null, waited_ms: null, talked_ms: null, seat: null, call_taker: null },
-  ...{ end_reason: null, mos: null, recording: null },
+  call_id: '',
+  node: 'a',
+  generation: 1,
+  revision: 5,
+  direction: 'inbound',
+  caller: '1',
+  dialled: '2',
+  department: null,
+  priority: 0,
+  is_emergency: 0,
+  opened_wall_ms: 5,
+  answered_wall_ms: null,
+  ended_wall_ms: null,
+  waited_ms: null,
+  talked_ms: null,
+  seat: null,
+  call_taker: null,
+  end_reason: null,
+  mos: null,
+  recording: null,
 };
 
 spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {

@@ -10,8 +10,27 @@ import { openPanel } from '../support/panel/open-panel.js';
 import { assert, spec } from '../support/spec.js';
 
 const NASTY: readonly unknown[] = [
-  ...['', ' ', '\u0000', '../../etc/passwd', "' OR 1=1 --", '<script>', '\ud800', '😀', 'x'.repeat(5000)],
-  ...[-1, 0, 1e308, -0.5, 2 ** 53, true, null, [], {}, [[]], { __proto__: null }, { constructor: 1 }],
+  '',
+  ' ',
+  '\u0000',
+  '../../etc/passwd',
+  "' OR 1=1 --",
+  '<script>',
+  '\ud800',
+  '😀',
+  'x'.repeat(5000),
+  -1,
+  0,
+  1e308,
+  -0.5,
+  2 ** 53,
+  true,
+  null,
+  [],
+  {},
+  [[]],
+  { __proto__: null },
+  { constructor: 1 },
 ];
 
 interface LightAnswer {
@@ -84,8 +103,14 @@ const LEFT_OUT = new Set(['GET /api/stream', 'POST /api/session/first', 'DELETE 
 
 /** What call control answers to whom it has understood. */
 const VERSION_ORDERS = [
-  ...['proposeRouting', 'dryRunRouting', 'activateRouting', 'rollBackRouting'],
-  ...['settings', 'proposeSettings', 'activateSettings', 'rollBackSettings'],
+  'proposeRouting',
+  'dryRunRouting',
+  'activateRouting',
+  'rollBackRouting',
+  'settings',
+  'proposeSettings',
+  'activateSettings',
+  'rollBackSettings',
 ];
 
 /** @returns how often each status was answered */

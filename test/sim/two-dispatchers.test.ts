@@ -54,8 +54,14 @@ class Pair {
     const bench = this.benches[node];
     const known = bench.state.seats[seatId];
     const fresh = {
-      ...{ seatId, callTakerId: 'x', reason: undefined, skills: {}, dispatchNode: node },
-      ...{ departmentIds: ['appointments'], takesEmergencies: true, isReachable: true },
+      seatId,
+      callTakerId: 'x',
+      reason: undefined,
+      skills: {},
+      dispatchNode: node,
+      departmentIds: ['appointments'],
+      takesEmergencies: true,
+      isReachable: true,
     };
     this.do(node, { kind: 'seatChanged', seat: { ...fresh, ...known, state } });
   }

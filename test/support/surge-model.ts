@@ -46,8 +46,11 @@ function settingsOf(reserve: number): DispatchSettings {
   const department: DepartmentSettings = {
     departmentId: DEPARTMENT,
     strategy: 'longestIdle',
-    ...{ ringMs: FOR_EVER_MS, maxWaitMs: FOR_EVER_MS },
-    ...{ overflowTo: undefined, callbackAfterMs: undefined, announceEveryMs: undefined },
+    ringMs: FOR_EVER_MS,
+    maxWaitMs: FOR_EVER_MS,
+    overflowTo: undefined,
+    callbackAfterMs: undefined,
+    announceEveryMs: undefined,
   };
   const departments = { [DEPARTMENT]: department };
   return { ...DEFAULT_DISPATCH, ...never, strandedTo: DEPARTMENT, reserve, departments };
@@ -85,7 +88,10 @@ export class SurgeModel {
     const partner = (): Dispatcher | undefined =>
       this.#queues.get(this.#rules.nodes.find((one) => one !== node) ?? '');
     return new Dispatcher({
-      ...{ node, settings: settingsOf(this.#rules.reserve), clock: this.#clock, log: LOG },
+      node,
+      settings: settingsOf(this.#rules.reserve),
+      clock: this.#clock,
+      log: LOG,
       facts: { put: () => undefined, remove: () => undefined },
       onTell: (message) => partner()?.apply(eventOf(message)),
       onEffect: (effect) => {
@@ -141,8 +147,15 @@ export class SurgeModel {
     const { nodes } = this.#rules;
     const dispatchNode = nodes[Number(seatId) % nodes.length] ?? nodes[0];
     const seat = {
-      ...{ seatId, state, callTakerId: seatId, reason: undefined, dispatchNode },
-      ...{ departmentIds: [DEPARTMENT], skills: {}, takesEmergencies: true, isReachable: true },
+      seatId,
+      state,
+      callTakerId: seatId,
+      reason: undefined,
+      dispatchNode,
+      departmentIds: [DEPARTMENT],
+      skills: {},
+      takesEmergencies: true,
+      isReachable: true,
     };
     this.#queues.get(dispatchNode)?.apply({ kind: 'seatChanged', seat });
   }

@@ -73,7 +73,9 @@ class Softphone {
       'ctrl_tcp_listen 127.0.0.1:4444',
       'module_path /usr/lib/baresip/modules',
       ...modules,
-      ...['module_tmp account.so', 'module_app menu.so', 'module_app ctrl_tcp.so'],
+      'module_tmp account.so',
+      'module_app menu.so',
+      'module_app ctrl_tcp.so',
     ]);
     const account = `<sip:${extension}@${REGISTRAR}${transport}>;auth_pass=${examplePassword(extension)}`;
     file('accounts', [`${account};answermode=auto;regint=60;audio_codecs=${codec}${more}`]);

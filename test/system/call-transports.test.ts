@@ -22,7 +22,9 @@ spec('phones over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     await lab.openCarrier();
     tcp = await lab.plugIn('8005', { protocol: 'tcp' });
     tls = await lab.plugIn('8012', {
-      ...{ protocol: 'tls', isSecure: true, firstSequence: 65_400 },
+      protocol: 'tls',
+      isSecure: true,
+      firstSequence: 65_400,
       server: { address: SERVICE_ADDRESSES.a, port: 5061 },
     });
     await lab.logIn(tcp, '1005');

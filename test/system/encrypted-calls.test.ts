@@ -50,7 +50,9 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
     lab = await CallLab.start(t, box);
     await lab.openCarrier({ firstSequence: FIRST_SEQUENCE });
     phone = await lab.plugIn('8012', {
-      ...{ protocol: 'tls', isSecure: true, firstSequence: FIRST_SEQUENCE },
+      protocol: 'tls',
+      isSecure: true,
+      firstSequence: FIRST_SEQUENCE,
       // With a choice of codecs each relay sends under a name of its own, whose numbers say nothing of a loss.
       codecs: ['PCMA'],
       server: { address: SERVICE_ADDRESSES.a, port: 5061 },

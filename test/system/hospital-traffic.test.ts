@@ -17,7 +17,12 @@ spec('the hospital in the box', { deadlineMs: 120_000 }, (it) => {
     await box.start();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
     const traffic = new HospitalTraffic({
-      ...{ box, clock, rng: t.rng, addresses: SERVICE_ADDRESSES, hasGuests: false, say: () => undefined },
+      box,
+      clock,
+      rng: t.rng,
+      addresses: SERVICE_ADDRESSES,
+      hasGuests: false,
+      say: () => undefined,
       settings: { callsPerMinute: 60, talkMsMean: 2000, nodes: SITE_NODES },
     });
     t.defer(() => traffic.stop());

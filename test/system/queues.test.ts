@@ -30,8 +30,15 @@ const CALLERS = { patient: '1380', ambulance: '1390', donor: '1370', complainer:
 const DIGITS = '0012';
 /** No phone has them. */
 const TONES = {
-  ...{ readyOk: 2400, closed: 2500, maxWait: 2600, greeting: 2700 },
-  ...{ position: 2800, 'number-1': 2900, 'number-2': 3000, 'wait-1': 3100, 'wait-2': 3200 },
+  readyOk: 2400,
+  closed: 2500,
+  maxWait: 2600,
+  greeting: 2700,
+  position: 2800,
+  'number-1': 2900,
+  'number-2': 3000,
+  'wait-1': 3100,
+  'wait-2': 3200,
 };
 type Prompt = keyof typeof TONES;
 const PROMPTS = new Map(Object.entries(TONES).map(([prompt, hz]) => [hz, prompt as Prompt]));
@@ -44,7 +51,10 @@ function documents() {
   const names = { zh: '门诊', en: 'Clinic' };
   const never = { weekly: [], exceptions: [] };
   const line = (of: keyof typeof LINES, departmentId: string, skills: readonly string[] = []) => ({
-    ...{ id: of, number: `+86106512${LINES[of]}`, departmentId, skills },
+    id: of,
+    number: `+86106512${LINES[of]}`,
+    departmentId,
+    skills,
   });
   const routing = parseRouting({
     ...exampleRouting,
@@ -56,7 +66,9 @@ function documents() {
     numbers: [
       ...exampleRouting.numbers,
       line('english', 'reception', ['english']),
-      ...[line('fever', 'fever-clinic'), line('travel', 'travel'), line('dental', 'dental')],
+      line('fever', 'fever-clinic'),
+      line('travel', 'travel'),
+      line('dental', 'dental'),
     ],
     callers: [
       { id: 'ambulance', number: `+86${CALLERS.ambulance}*`, priority: 5 },
@@ -81,7 +93,8 @@ function documents() {
       { departmentId: 'fever-clinic', strategy: 'ringAll', ringMs: WAIT_MS, maxWaitMs: WAIT_MS },
     ],
     dispatch: { ageingMs: WAIT_MS },
-    ...{ prompts: { languageOrder: ['zh'] }, testCallsEverySeconds: 0 },
+    prompts: { languageOrder: ['zh'] },
+    testCallsEverySeconds: 0,
   };
   return { routing, telephony: parseTelephony(telephony, { routing, site }) };
 }

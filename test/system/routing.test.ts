@@ -138,7 +138,8 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
       one.id === 'complaints' ? { ...one, hours: { weekly: [], exceptions: [] } } : one,
     );
     const { version } = await lab.ask<{ version: number }>('a', 'proposeRouting', {
-      ...{ document: { ...document, departments }, by: 'li' },
+      document: { ...document, departments },
+      by: 'li',
     });
     await lab.ask('a', 'activateRouting', { version, by: 'li' });
     await isRoutedBy(version);

@@ -36,7 +36,9 @@ function documents(passwordFile: string): CallDocuments {
   const site = parseSite(exampleSite());
   const example = parseExampleCalls(site, true);
   const outbound = TRUNK_IDS.map((id) => ({
-    ...{ id, number: `+86${WAYS[id].areaCode}*`, trunkIds: [id] },
+    id,
+    number: `+86${WAYS[id].areaCode}*`,
+    trunkIds: [id],
   }));
   const routing = { ...example.routing, outbound };
   const telephony = exampleTelephony() as { readonly trunks: readonly [object] };
@@ -86,7 +88,10 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
       const { transport: protocol, port } = WAYS[agent];
       const server = { address: SERVICE_ADDRESSES.a, port: protocol === 'tls' ? 5061 : 5060 };
       return lab.openCarrier({
-        ...{ agent, protocol, port, server },
+        agent,
+        protocol,
+        port,
+        server,
         certificate: agent === 'stranger' ? selfSigned(CARRIERS) : certificate,
         ...(agent === 'registered' ? { subscriber: { ...ACCOUNT, expiresSeconds: 60 } } : {}),
       });

@@ -44,7 +44,11 @@ function renderFragile(): readonly RenderedFile[] {
   const command = ['sh', '-c', 'test -e /run/whole && exec sleep 1000'] as const;
   const limits = { restartsMax: 1, restartsWindowSeconds: 1 };
   const fragile = {
-    ...{ ...spec, ...limits, command, name: 'fragile', prepare: [] },
+    ...spec,
+    ...limits,
+    command,
+    name: 'fragile',
+    prepare: [],
     readiness: 'started' as const,
   };
   const units = [

@@ -154,7 +154,8 @@ export const CALLS_API = {
         /** Of a program that recognises speech. */
         confidence: Type.Optional(
           Type.Number({
-            ...{ minimum: 0, maximum: 1 },
+            minimum: 0,
+            maximum: 1,
             description: 'Give how certain a recogniser is, from 0 to 1, or leave it out.',
           }),
         ),

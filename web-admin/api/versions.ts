@@ -13,7 +13,8 @@ export const insteadOf = Type.Object(
   {
     insteadOf: Type.Optional(
       Type.Integer({
-        ...{ minimum: 0, maximum: 1e9 },
+        minimum: 0,
+        maximum: 1e9,
         description: 'Give the number of the version that is active, 0 for none, or leave it out.',
       }),
     ),

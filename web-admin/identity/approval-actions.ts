@@ -38,7 +38,9 @@ export const APPROVAL_ACTIONS = {
   general: { asks: DECIDERS, approves: DECIDERS, sentence: (subject) => subject },
   /** Two persons say that the DR site does not serve the hospital (continuity rule 6). */
   endIsland: {
-    ...{ asks: RUNS_SITE, approves: RUNS_SITE, about: 'node' },
+    asks: RUNS_SITE,
+    approves: RUNS_SITE,
+    about: 'node',
     sentence: (node) => `node ${node} may do everything: the DR site does not serve the hospital`,
     isKnown: (node, { isNode }) => isNode(node),
     carryOut: (node, { orderNode }) => orderNode(node, 'confirm'),

@@ -153,7 +153,10 @@ export class Identity {
       throw panelErrors.PANEL_WRONG_FIRST_CODE();
     }
     const account = this.newRecord({
-      ...{ name: input.name, displayName: input.displayName, roles: FIRST_ROLES, departments: [] },
+      name: input.name,
+      displayName: input.displayName,
+      roles: FIRST_ROLES,
+      departments: [],
       passwordHash: await this.hashNew(input.password, input),
       by: 'first code',
     });
@@ -354,7 +357,11 @@ export class Identity {
     const { accountId, sessionId, startedWallMs, validSinceWallMs } = claims;
     const endsWhenIdleOnly = isWallBoard(account.roles);
     return this.options.tokens.issue('session', {
-      ...{ accountId, sessionId, startedWallMs, validSinceWallMs, endsWhenIdleOnly },
+      accountId,
+      sessionId,
+      startedWallMs,
+      validSinceWallMs,
+      endsWhenIdleOnly,
       revision: account.revision,
     });
   }
@@ -398,8 +405,14 @@ export class Identity {
   ): void {
     const { journal, nextId, node, clock } = this.options;
     journal.audit({
-      ...{ entryId: nextId(), node, wallMs: Math.floor(clock.wallMs()) },
-      ...{ actor, action, subject, outcome, detail },
+      entryId: nextId(),
+      node,
+      wallMs: Math.floor(clock.wallMs()),
+      actor,
+      action,
+      subject,
+      outcome,
+      detail,
     });
   }
 
@@ -455,8 +468,10 @@ export class Identity {
   #issueSecond(account: AccountRecord): Promise<string> {
     const { tokens, nextId, clock } = this.options;
     return tokens.issue('second', {
-      ...{ accountId: account.accountId, revision: account.revision },
-      ...{ sessionId: nextId(), startedWallMs: clock.wallMs() },
+      accountId: account.accountId,
+      revision: account.revision,
+      sessionId: nextId(),
+      startedWallMs: clock.wallMs(),
     });
   }
 
@@ -472,8 +487,10 @@ export class Identity {
     this.audit(account.accountId, 'login', account.name, 'done', { factor });
     const { tokens, nextId, clock } = this.options;
     return tokens.issue('session', {
-      ...{ accountId: account.accountId, revision: account.revision },
-      ...{ sessionId: nextId(), startedWallMs: clock.wallMs() },
+      accountId: account.accountId,
+      revision: account.revision,
+      sessionId: nextId(),
+      startedWallMs: clock.wallMs(),
       ...(validSinceWallMs === undefined ? {} : { validSinceWallMs }),
     });
   }

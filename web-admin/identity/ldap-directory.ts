@@ -71,7 +71,9 @@ export class LdapDirectory implements HouseDirectoryPort {
       readFile(readerPasswordFile, 'utf8'),
     ]);
     const client = new Client({
-      ...{ url: server, timeout: SERVER_MS_MAX, connectTimeout: SERVER_MS_MAX },
+      url: server,
+      timeout: SERVER_MS_MAX,
+      connectTimeout: SERVER_MS_MAX,
       tlsOptions: { minVersion: 'TLSv1.2', ...(ca === undefined ? {} : { ca }) },
     });
     const over = new AbortController();

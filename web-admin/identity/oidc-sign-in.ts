@@ -99,12 +99,10 @@ export class OidcSignIn implements HouseSignInPort {
     const provider = await this.#getProvider();
     const pending = { state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier() };
     const url = buildAuthorizationUrl(provider, {
-      ...{
-        redirect_uri: backUrl,
-        scope: this.#options.settings.scope,
-        state: pending.state,
-        nonce: pending.nonce,
-      },
+      redirect_uri: backUrl,
+      scope: this.#options.settings.scope,
+      state: pending.state,
+      nonce: pending.nonce,
       code_challenge: await calculatePKCECodeChallenge(pending.verifier),
       code_challenge_method: 'S256',
     });
@@ -141,7 +139,10 @@ export class OidcSignIn implements HouseSignInPort {
     const [subject, name] = [textOf(claims['sub']), textOf(claims[nameClaim]).toLowerCase()];
     if (subject === '' || name === '') throw this.#refuse(`there is no claim "${nameClaim}"`);
     return {
-      ...{ from: 'oidc', subject, name, displayName: textOf(claims['name']) || name },
+      from: 'oidc',
+      subject,
+      name,
+      displayName: textOf(claims['name']) || name,
       groups: textsOf(claims[groupsClaim]),
       hasSecondFactor: textsOf(claims['amr']).includes(TWO_FACTORS),
     };

@@ -33,8 +33,12 @@ export function findProgram(
   const { accountId } = account;
   // A stream that is open ends with the key: its account's sessions are revoked then.
   const claims = {
-    ...{ accountId, sessionId: accountId, revision: account.revision },
-    ...{ issuedWallMs: nowMs, startedWallMs: nowMs, validSinceWallMs: nowMs },
+    accountId,
+    sessionId: accountId,
+    revision: account.revision,
+    issuedWallMs: nowMs,
+    startedWallMs: nowMs,
+    validSinceWallMs: nowMs,
     expiresWallMs: Number.POSITIVE_INFINITY,
   };
   return { account, claims };

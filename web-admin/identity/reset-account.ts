@@ -37,7 +37,11 @@ export async function resetAccount(
   const kept: Omit<AccountRecord, 'totpKey'> & { totpKey?: string } = { ...before };
   delete kept.totpKey;
   const after: AccountRecord = {
-    ...{ ...kept, passkeys: [], revision: before.revision + 1, changedBy: ACTOR, changedWallMs: wallMs },
+    ...kept,
+    passkeys: [],
+    revision: before.revision + 1,
+    changedBy: ACTOR,
+    changedWallMs: wallMs,
     ...(before.passwordHash === undefined
       ? {}
       : { passwordHash: await passwords.hash(password), isPasswordGiven: true }),
@@ -45,8 +49,14 @@ export async function resetAccount(
   if (!(await store.replace(after))) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: before.name });
   journal.revoke({ subject: before.accountId, beforeWallMs: wallMs });
   journal.audit({
-    ...{ entryId: nextId(), node, wallMs, actor: ACTOR, action: 'accountChanged', subject: before.name },
-    ...{ outcome: 'done', detail: describeChange(before, after) },
+    entryId: nextId(),
+    node,
+    wallMs,
+    actor: ACTOR,
+    action: 'accountChanged',
+    subject: before.name,
+    outcome: 'done',
+    detail: describeChange(before, after),
   });
   return after;
 }

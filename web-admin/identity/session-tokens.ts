@@ -122,8 +122,13 @@ export class SessionTokens {
     if (typeof ims !== 'number' || typeof sms !== 'number' || typeof rev !== 'number') return undefined;
     if (typeof vms !== 'number') return undefined;
     return {
-      ...{ accountId: sub, sessionId: sid, issuedWallMs: ims, startedWallMs: sms },
-      ...{ validSinceWallMs: vms, expiresWallMs: exp * 1000, revision: rev },
+      accountId: sub,
+      sessionId: sid,
+      issuedWallMs: ims,
+      startedWallMs: sms,
+      validSinceWallMs: vms,
+      expiresWallMs: exp * 1000,
+      revision: rev,
     };
   }
 

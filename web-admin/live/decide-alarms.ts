@@ -302,7 +302,9 @@ function ofRegistrations(trunks: readonly PictureTrunk[], nowWallMs: number): re
         .filter(({ sinceWallMs }) => hasLasted(sinceWallMs, nowWallMs, UNREGISTERED_MS_MIN))
         .map(({ home, lastStatus }) =>
           alarm('trunkUnregistered', 'critical', {
-            ...{ trunk: trunkId, home: home.toUpperCase(), status: String(lastStatus) },
+            trunk: trunkId,
+            home: home.toUpperCase(),
+            status: String(lastStatus),
           }),
         ),
     );
@@ -375,19 +377,20 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
   const told = new Set([...house, ...drSite].map(({ nodeId }) => nodeId));
   const others = nodes.filter(({ nodeId }) => !told.has(nodeId));
   const all = [
-    ...[...ofHouse(house), ...ofEmergencies(input), ...ofUnreached(calls), ...ofPhones(input)],
+    ...ofHouse(house),
+    ...ofEmergencies(input),
+    ...ofUnreached(calls),
+    ...ofPhones(input),
     ...addresses.filter(({ home }) => !told.has(home)).flatMap(ofAddress),
     ...others.flatMap((node) => ofNode(node, node === unseen, nowWallMs)),
     ...others.flatMap((node) => ofClock(node, input.node)),
     ...drSite.map(({ nodeId, seenWallMs }) => alarm('drSilent', 'warning', { node: nodeId }, seenWallMs)),
     ...ofTakeovers(takeovers, nowWallMs),
-    ...[
-      ...ofStore(nodes, nowWallMs),
-      ...ofTrunks(trunks),
-      ...ofRegistrations(trunks, nowWallMs),
-      ...ofLines(trunks, nowWallMs),
-      ...ofTests(tests),
-    ],
+    ...ofStore(nodes, nowWallMs),
+    ...ofTrunks(trunks),
+    ...ofRegistrations(trunks, nowWallMs),
+    ...ofLines(trunks, nowWallMs),
+    ...ofTests(tests),
   ];
   return [
     ...all.filter((one) => one.severity === 'critical'),

@@ -70,8 +70,10 @@ export const DirectoryView = frozen(
     numberPlan: Type.Optional(
       Type.Object(
         {
-          ...{ countryCode: Type.String(), areaCode: Type.String() },
-          ...{ nationalPrefix: Type.String(), internationalPrefix: Type.String() },
+          countryCode: Type.String(),
+          areaCode: Type.String(),
+          nationalPrefix: Type.String(),
+          internationalPrefix: Type.String(),
           shortDigitsMax: Type.Integer(),
         },
         { description: 'How numbers are written there.' },

@@ -91,7 +91,10 @@ export class HttpsPeers implements PeersPort {
   ): Promise<unknown> {
     const body = { service, method, params };
     const answer = await this.#ask({
-      ...{ nodeId, method: 'POST', path: '/api/peer/order', body },
+      nodeId,
+      method: 'POST',
+      path: '/api/peer/order',
+      body,
       timeoutMs: ORDER_MS_MAX,
     });
     return (answer as { result: unknown }).result;
@@ -124,7 +127,11 @@ export class HttpsPeers implements PeersPort {
       };
       const outgoing = request(
         {
-          ...{ host, port: site.ports.panel, path: asked.path, method: asked.method, agent },
+          host,
+          port: site.ports.panel,
+          path: asked.path,
+          method: asked.method,
+          agent,
           signal: AbortSignal.timeout(asked.timeoutMs),
           headers: {
             authorization: `Bearer ${token}`,

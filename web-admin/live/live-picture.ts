@@ -79,7 +79,9 @@ function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
     isUp ? { name, state: 'up', detail: 'answers' } : { name, state: 'down', detail: 'gives no answer' };
   return [
     ...(report.state === 'fresh' ? report.report.daemons.filter(({ name }) => name !== 'calls') : []),
-    ...[asked('calls', control !== null), asked('node', report.state === 'fresh'), asked('admin', true)],
+    asked('calls', control !== null),
+    asked('node', report.state === 'fresh'),
+    asked('admin', true),
   ];
 }
 
@@ -92,7 +94,11 @@ function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']):
   const backlog = status?.records?.backlog;
   const fresh = report?.state === 'fresh' ? report.report : undefined;
   return {
-    ...{ nodeId: id, place, role, address, serviceAddress },
+    nodeId: id,
+    place,
+    role,
+    address,
+    serviceAddress,
     state: role === 'witness' ? stateOfVoter(id, all) : (report?.state ?? 'silent'),
     seenWallMs: seen?.seenWallMs ?? null,
     sentence: fresh?.sentence ?? '',
@@ -186,7 +192,11 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Pi
   const { place } = call;
   const mark = entry?.emergency;
   return {
-    ...{ callId: call.callId, node, state: call.name, direction: call.direction, dialled: call.dialled },
+    callId: call.callId,
+    node,
+    state: call.name,
+    direction: call.direction,
+    dialled: call.dialled,
     ...(call.home === undefined ? {} : { home: call.home }),
     departmentId: entry?.departmentId ?? place?.departmentId ?? call.departmentId ?? null,
     priority: entry?.priority ?? place?.priority ?? 0,
@@ -215,9 +225,16 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly PictureCa
     if (callback === undefined || mediaNode !== node) return [];
     return [
       {
-        ...{ callId, node, state: 'callback', direction: 'inbound', dialled: '', departmentId, priority },
+        callId,
+        node,
+        state: 'callback',
+        direction: 'inbound',
+        dialled: '',
+        departmentId,
+        priority,
         callback: callback.isGivenUp === true ? 'givenUp' : callback.reason,
-        ...{ caller: partyOf({ kind: 'trunk', ...callback }), other: null },
+        caller: partyOf({ kind: 'trunk', ...callback }),
+        other: null,
         openedWallMs: arrivedWallMs,
         waitingSinceWallMs: callback.isGivenUp === true ? null : arrivedWallMs,
         position,
@@ -258,7 +275,12 @@ function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: PictureI
       if (merged.has(seatId) && seat.dispatchNode !== node) continue;
       const { state, departmentIds, takesEmergencies, isReachable, dispatchNode } = seat;
       merged.set(seatId, {
-        ...{ seatId, extension, state, departmentIds, takesEmergencies, isReachable },
+        seatId,
+        extension,
+        state,
+        departmentIds,
+        takesEmergencies,
+        isReachable,
         callTakerId: callTakerId ?? null,
         reason: reason ?? null,
         isLeaving: seat.isLeaving ?? false,
@@ -277,9 +299,14 @@ function mergeTests(lists: readonly (readonly ControlTest[])[]): readonly Pictur
     if ((one.atWallMs ?? 0) >= (merged.get(key)?.atWallMs ?? 0)) merged.set(key, one);
   }
   return [...merged.values()].map(({ outcome, status, returnedMs, atWallMs, ...test }) => ({
-    ...{ number: test.number, trunkId: test.trunkId, failuresInARow: test.failuresInARow },
-    ...{ outcome: outcome ?? null, status: status ?? null },
-    ...{ returnedMs: returnedMs ?? null, atWallMs: atWallMs ?? null, isOverdue: test.isOverdue === true },
+    number: test.number,
+    trunkId: test.trunkId,
+    failuresInARow: test.failuresInARow,
+    outcome: outcome ?? null,
+    status: status ?? null,
+    returnedMs: returnedMs ?? null,
+    atWallMs: atWallMs ?? null,
+    isOverdue: test.isOverdue === true,
   }));
 }
 
@@ -349,11 +376,18 @@ export function describeSite(input: PictureInput): LivePicture {
   );
   const trunks = controls.flatMap(([id, control]) =>
     control.trunks.map(({ trunkId, isUp = null, lastStatus = null, registrations = [], ...trunk }) => ({
-      ...{ trunkId, node: id, isUp, lastStatus, sinceWallMs: trunk.sinceWallMs },
+      trunkId,
+      node: id,
+      isUp,
+      lastStatus,
+      sinceWallMs: trunk.sinceWallMs,
       isUntrusted: trunk.isUntrusted ?? false,
       fullSinceWallMs: trunk.fullSinceWallMs ?? null,
       registrations: registrations.map(({ home, isRegistered, lastStatus: answer, sinceWallMs: since }) => ({
-        ...{ home, isRegistered, lastStatus: answer, sinceWallMs: since },
+        home,
+        isRegistered,
+        lastStatus: answer,
+        sinceWallMs: since,
       })),
     })),
   );
@@ -366,13 +400,26 @@ export function describeSite(input: PictureInput): LivePicture {
   return {
     atWallMs: nowWallMs,
     node: input.node,
-    ...{ nodes, addresses, takeovers, trunks, seats, tests },
+    nodes,
+    addresses,
+    takeovers,
+    trunks,
+    seats,
+    tests,
     calls: calls.sort((a, b) => a.openedWallMs - b.openedWallMs),
     queues: input.departmentIds.map((id) => queueOf(id, calls, seats)),
     emergencies: emergenciesOf(calls),
     alarms: decideAlarms({
-      ...{ node: input.node, nodes, addresses, takeovers, trunks, tests, calls, seats },
-      ...{ emergencyDepartmentIds, nowWallMs },
+      node: input.node,
+      nodes,
+      addresses,
+      takeovers,
+      trunks,
+      tests,
+      calls,
+      seats,
+      emergencyDepartmentIds,
+      nowWallMs,
     }),
     capacity: capacityOf(input, nodes),
     approvals: approvalsOf(input.approvals, nowWallMs),

@@ -117,7 +117,10 @@ export class LiveWatch {
     const { departments, trunks } = this.#directory;
     const lines = trunks.reduce((sum, { callsMax }) => sum + callsMax, 0);
     const picture = describeSite({
-      ...{ site, node, seen: this.#seen, nowWallMs: clock.wallMs() },
+      site,
+      node,
+      seen: this.#seen,
+      nowWallMs: clock.wallMs(),
       departmentIds: departments.map(({ id }) => id),
       emergencyDepartmentIds: departments
         .filter(({ isEmergency }) => isEmergency === true)
@@ -155,8 +158,14 @@ export class LiveWatch {
     const [report, control] = await Promise.all([status.read(), this.#findControl()]);
     const { approvals, revocations } = book;
     return {
-      ...{ nodeId: node, atWallMs: clock.wallMs(), report, control, approvals, revocations },
-      ...{ promptsAwaited: prompts.awaited, machine: machine.facts },
+      nodeId: node,
+      atWallMs: clock.wallMs(),
+      report,
+      control,
+      approvals,
+      revocations,
+      promptsAwaited: prompts.awaited,
+      machine: machine.facts,
     };
   }
 

@@ -47,8 +47,12 @@ const UNSEEN_MS_MAX = 30_000;
 const MOVED_MS_SHOWN = 5 * 60_000;
 
 const NOTHING: PageState = {
-  ...{ picture: undefined, link: 'opening', heardAtWallMs: 0, skewMs: 0 },
-  ...{ servedBefore: undefined, isRefused: false },
+  picture: undefined,
+  link: 'opening',
+  heardAtWallMs: 0,
+  skewMs: 0,
+  servedBefore: undefined,
+  isRefused: false,
 };
 
 export class PageLink {

@@ -250,7 +250,9 @@ export const LivePictureView = frozen(
     ),
     approvals: Type.Array(
       Type.Object({
-        ...{ approvalId: Type.String(), kind: Type.String(), requestedBy: Type.String() },
+        approvalId: Type.String(),
+        kind: Type.String(),
+        requestedBy: Type.String(),
         state: Type.String({ description: 'pending, approved, refused or expired' }),
       }),
       {

@@ -110,7 +110,8 @@ export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): voi
     if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
     accounts.learn({ accounts: [account] });
     identity.audit(by, 'accountAdded', account.name, 'done', {
-      ...{ roles: account.roles.join(' '), departments: account.departments.join(' ') },
+      roles: account.roles.join(' '),
+      departments: account.departments.join(' '),
     });
     return viewAccount(account);
   });

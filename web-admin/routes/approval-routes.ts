@@ -44,8 +44,17 @@ function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: num
   const { decidedBy, decidedWallMs, decisionNote } = record;
   const { book } = identity.options;
   return {
-    ...{ approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs },
-    ...{ decidedBy, decidedWallMs, decisionNote, state: approvalStateOf(record, nowWallMs) },
+    approvalId,
+    revision,
+    kind,
+    reason,
+    requestedBy,
+    requestedWallMs,
+    expiresWallMs,
+    decidedBy,
+    decidedWallMs,
+    decisionNote,
+    state: approvalStateOf(record, nowWallMs),
     subject: subjectOf(record),
     requestedByName: book.nameOf(requestedBy),
     decidedByName: decidedBy === null ? null : book.nameOf(decidedBy),
@@ -84,9 +93,17 @@ function planRequest(
   if (isKnown?.(subject, hands) === false)
     throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
   return {
-    ...{ revision: 1, kind, sentence: sentence(subject), reason, requestedBy: account.accountId, hours },
-    ...{ details: about === undefined ? {} : { [about]: subject }, state: 'pending' },
-    ...{ decidedBy: null, decidedWallMs: null, decisionNote: null },
+    revision: 1,
+    kind,
+    sentence: sentence(subject),
+    reason,
+    requestedBy: account.accountId,
+    hours,
+    details: about === undefined ? {} : { [about]: subject },
+    state: 'pending',
+    decidedBy: null,
+    decidedWallMs: null,
+    decisionNote: null,
   };
 }
 

@@ -39,7 +39,8 @@ function filterOf(
   { from, to, number, department, emergency, open }: Wanted,
 ): Omit<CallFilter, 'limit'> {
   return {
-    ...{ fromWallMs: from, toWallMs: to },
+    fromWallMs: from,
+    toWallMs: to,
     ...(number === undefined ? {} : { number: digitsToFind(live.directory, number) }),
     ...(department === undefined ? {} : { department }),
     ...(emergency === undefined ? {} : { isEmergency: emergency }),

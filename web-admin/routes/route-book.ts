@@ -127,7 +127,8 @@ export class RouteBook {
           params: request.params as Params<K>,
           query: request.query as Query<K>,
           body: request.body as Body<K>,
-          ...{ request, reply },
+          request,
+          reply,
           get session(): Session {
             if (request.session === undefined) throw new TypeError(`${key} asks who asks`);
             return request.session;

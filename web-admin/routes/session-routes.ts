@@ -18,21 +18,21 @@ export function viewAccount(account: AccountRecord): AccountView {
   const { accountId, name, displayName, roles, departments, totpKey, passkeys, isDisabled, revision } =
     account;
   return {
-    ...{
-      accountId,
-      name,
-      displayName,
-      roles: [...roles],
-      departments: [...departments],
-      isDisabled,
-      revision,
-    },
+    accountId,
+    name,
+    displayName,
+    roles: [...roles],
+    departments: [...departments],
+    isDisabled,
+    revision,
     origin: account.origin?.from ?? 'local',
     isPasswordGiven: account.isPasswordGiven === true,
     hasTotp: totpKey !== undefined,
     hasKey: account.keyHash !== undefined,
     passkeys: passkeys.map((passkey) => ({
-      ...{ id: passkey.id, name: passkey.name, addedWallMs: passkey.addedWallMs },
+      id: passkey.id,
+      name: passkey.name,
+      addedWallMs: passkey.addedWallMs,
     })),
   };
 }
@@ -61,7 +61,10 @@ function viewSecond(identity: Identity, account: AccountRecord): SessionView {
 
 function viewOpen(identity: Identity, { account, claims }: Session): SessionView {
   return {
-    ...{ state: 'open', isFirst: false, node: identity.options.node, account: viewAccount(account) },
+    state: 'open',
+    isFirst: false,
+    node: identity.options.node,
+    account: viewAccount(account),
     expiresWallMs: claims.expiresWallMs,
   };
 }

@@ -19,7 +19,13 @@ const MISSED_BEATS_MAX = 15;
 /** What the panel of another node may order here. */
 const PEER_ORDERS: Readonly<Record<'calls' | 'node', ReadonlySet<string>>> = {
   calls: new Set([
-    ...['trigger', 'undoEmergency', 'endCallback', 'drain', 'commandSeat', 'runTestCall', 'routingDryRun'],
+    'trigger',
+    'undoEmergency',
+    'endCallback',
+    'drain',
+    'commandSeat',
+    'runTestCall',
+    'routingDryRun',
   ]),
   node: new Set(['move', 'restart', 'confirm']),
 };

@@ -21,8 +21,12 @@ export interface RowProblem {
 }
 
 const ID_PREFIXES: Readonly<Record<Section, string>> = {
-  ...{ departments: 'department', numbers: 'number', callers: 'caller' },
-  ...{ keys: 'key', words: 'words', outbound: 'outbound' },
+  departments: 'department',
+  numbers: 'number',
+  callers: 'caller',
+  keys: 'key',
+  words: 'words',
+  outbound: 'outbound',
 };
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -17,17 +17,23 @@ export interface Refusal {
 
 /** Extensions that the engine does itself, or that need nothing but an application that knows them. */
 const SUPPORTED_EXTENSIONS = new Set([
-  ...['100rel', 'timer', 'replaces', 'norefersub', 'path', 'outbound', 'gruu', 'histinfo', 'tdialog'],
-  ...[
-    'join',
-    'eventlist',
-    'from-change',
-    'answermode',
-    'privacy',
-    'resource-priority',
-    'explicitsub',
-    'nosub',
-  ],
+  '100rel',
+  'timer',
+  'replaces',
+  'norefersub',
+  'path',
+  'outbound',
+  'gruu',
+  'histinfo',
+  'tdialog',
+  'join',
+  'eventlist',
+  'from-change',
+  'answermode',
+  'privacy',
+  'resource-priority',
+  'explicitsub',
+  'nosub',
 ]);
 
 /** RFC 3261 8.2.2.3 and 20.33: who requires what nobody here knows is told so. */

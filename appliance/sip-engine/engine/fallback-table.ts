@@ -42,7 +42,9 @@ export class FallbackTable {
     return {
       destinations: targets.map(({ uri }) => uri),
       // What is said in the call goes through us: a carrier talks to nobody else, and phones may not reach it.
-      ...{ remainInDialog: true, followRedirects: true, simultaneous: false },
+      remainInDialog: true,
+      followRedirects: true,
+      simultaneous: false,
       provisionalTimeoutMs: this.#config.triedMs,
       isReaddressed: true,
       replacing: (uri) => {

@@ -65,7 +65,15 @@ const DIALOG_METHODS = new Set(['INVITE', 'SUBSCRIBE', 'REFER']);
 /** Of calls that exist, whatever the applications have routed. */
 const CALL_METHODS = ['ACK', 'BYE', 'CANCEL', 'PRACK', 'UPDATE'];
 const ROUTED_METHODS = [
-  ...['INVITE', 'OPTIONS', 'INFO', 'REFER', 'NOTIFY', 'SUBSCRIBE', 'REGISTER', 'MESSAGE', 'PUBLISH'],
+  'INVITE',
+  'OPTIONS',
+  'INFO',
+  'REFER',
+  'NOTIFY',
+  'SUBSCRIBE',
+  'REGISTER',
+  'MESSAGE',
+  'PUBLISH',
 ];
 
 /** Of a phone that nobody was there for. */
@@ -303,8 +311,11 @@ export class NewRequests {
     const { isRelayed, silentSinceMs } = request;
     const patience = decidePatience(
       {
-        ...{ isListed: this.#hasFallback(request), isRelayed, isHeld },
-        ...{ silentMs: nowMs - silentSinceMs, absentMs: nowMs - this.#absentSinceMs },
+        isListed: this.#hasFallback(request),
+        isRelayed,
+        isHeld,
+        silentMs: nowMs - silentSinceMs,
+        absentMs: nowMs - this.#absentSinceMs,
       },
       { pendingInviteMs: settings.pendingInviteMs, fallbackAfterMs: settings.fallback?.afterMs },
     );

@@ -221,7 +221,13 @@ function readableValues(known: HeaderName, value: string): string[] {
 
 /** What check-message.ts has read: here it is known to be readable. */
 const READ_BEFORE = new Set<HeaderName>([
-  ...[HEADER.from, HEADER.to, HEADER.contact, HEADER.route, HEADER.recordRoute, HEADER.path, HEADER.referTo],
+  HEADER.from,
+  HEADER.to,
+  HEADER.contact,
+  HEADER.route,
+  HEADER.recordRoute,
+  HEADER.path,
+  HEADER.referTo,
 ]);
 
 function isTokenAt(code: number): boolean {

@@ -81,10 +81,31 @@ export const HEADER = Object.freeze({
 
 /** Spelled like this by people; the engine needs nothing of them but the name (canonical text writes it so). */
 for (const name of [
-  ...['Accept', 'Accept-Encoding', 'Accept-Language', 'Alert-Info', 'Call-Info'],
-  ...['Content-Language', 'Diversion', 'Error-Info', 'History-Info', 'In-Reply-To', 'MIME-Version'],
-  ...['Organization', 'Priority', 'Privacy', 'Reply-To', 'Server', 'SIP-ETag', 'SIP-If-Match', 'Timestamp'],
-  ...['User-Agent', 'Warning', 'P-Preferred-Identity', 'Resource-Priority', 'Geolocation', 'User-to-User'],
+  'Accept',
+  'Accept-Encoding',
+  'Accept-Language',
+  'Alert-Info',
+  'Call-Info',
+  'Content-Language',
+  'Diversion',
+  'Error-Info',
+  'History-Info',
+  'In-Reply-To',
+  'MIME-Version',
+  'Organization',
+  'Priority',
+  'Privacy',
+  'Reply-To',
+  'Server',
+  'SIP-ETag',
+  'SIP-If-Match',
+  'Timestamp',
+  'User-Agent',
+  'Warning',
+  'P-Preferred-Identity',
+  'Resource-Priority',
+  'Geolocation',
+  'User-to-User',
 ]) {
   define(name);
 }

@@ -133,7 +133,12 @@ export function startProxy<R>(destinations: readonly string[], policy: ProxyPoli
   const known = [...new Set(destinations)].slice(0, TARGETS_MAX);
   const state: ProxyState<R> = {
     name: 'Searching',
-    ...{ policy, known, branches: [], others: {}, refusals: [], isCancelled: false },
+    policy,
+    known,
+    branches: [],
+    others: {},
+    refusals: [],
+    isCancelled: false,
     waiting: known.map((uri) => ({ uri, isRedirect: false })),
   };
   return goOn<R>(state, []);

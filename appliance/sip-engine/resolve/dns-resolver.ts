@@ -77,12 +77,14 @@ export class DnsResolver {
     const { clock, dns } = options;
     const { deadlineMs } = this.#limits;
     this.#servers = new QuestionCache({
-      ...{ clock, ...this.#limits },
+      clock,
+      ...this.#limits,
       // Half of the time at most: where DNS is away, the hosts file may still know the name.
       ask: (name) => this.#inTime(dns.resolveSrv(name), deadlineMs / 2),
     });
     this.#hosts = new QuestionCache({
-      ...{ clock, ...this.#limits },
+      clock,
+      ...this.#limits,
       ask: (host) => this.#inTime(dns.lookup(host), deadlineMs),
     });
   }

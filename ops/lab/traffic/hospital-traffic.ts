@@ -84,14 +84,12 @@ export class HospitalTraffic {
     for (const seat of seats) await this.#plugIn(seat);
     for (const [index, [node, address]] of Object.entries(addresses).entries()) {
       await this.#trunk.open({
-        ...{
-          agent: `carrier-${node}`,
-          address: CARRIER_ADDRESS,
-          port: SIP_PORT + index * 10,
-          hz: CARRIER_HZ,
-          // An emergency of the hospital rings outside until a seat takes it.
-          policy: { kind: 'return', prefix: HOUSE_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
-        },
+        agent: `carrier-${node}`,
+        address: CARRIER_ADDRESS,
+        port: SIP_PORT + index * 10,
+        hz: CARRIER_HZ,
+        // An emergency of the hospital rings outside until a seat takes it.
+        policy: { kind: 'return', prefix: HOUSE_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
         server: { address, port: SIP_PORT },
       });
     }
@@ -119,8 +117,11 @@ export class HospitalTraffic {
     const talking = callers.filter(({ talkingSinceMs }) => talkingSinceMs !== undefined).length;
     return {
       ...this.#counts,
-      ...{ talking, waiting: callers.length - talking, seats: this.#seats },
-      ...{ waitsMs: this.#waitsMs, emergencyWaitsMs: this.#emergencyWaitsMs },
+      talking,
+      waiting: callers.length - talking,
+      seats: this.#seats,
+      waitsMs: this.#waitsMs,
+      emergencyWaitsMs: this.#emergencyWaitsMs,
     };
   }
 
@@ -131,7 +132,9 @@ export class HospitalTraffic {
     if (phones === undefined || server === undefined) return;
     const index = Number(extension) % 100;
     await phones.open({
-      ...{ agent: extension, user: extension, password: examplePassword(extension) },
+      agent: extension,
+      user: extension,
+      password: examplePassword(extension),
       address: `10.77.0.${String(PHONES_FIRST_HOST + index)}`,
       server: { address: server, port: SIP_PORT },
       hz: PHONE_HZ_BASE + index * 100,

@@ -98,7 +98,10 @@ export class DialogExchange {
     const { method, headers = [], body = '', onResponse } = request;
     const { target: uri } = this.dialog;
     const branch = this.#agent.transactions.request({
-      ...{ method, uri, body, to: this.#next },
+      method,
+      uri,
+      body,
+      to: this.#next,
       headers: [...this.dialog.nextHeaders(method), ...headers, ...authorization],
       onResponse: (response) => {
         const proof =

@@ -129,19 +129,20 @@ export class HostedAgents {
 
 function agentOptions({ agent: name, user = name, password, ...order }: AgentOrder) {
   const defaults = {
-    ...{ port: 0, protocol: 'udp' as const, certificate: undefined, codecs: ['PCMA', 'PCMU'] as const },
-    ...{
-      hz: DEFAULT_HZ,
-      rtpEvery: 1,
-      firstSequence: undefined,
-      loseEvery: 0,
-      rtcpEveryMs: 0,
-      subscriber: undefined,
-      isSecure: false,
-      instance: undefined,
-      regId: 1,
-      backup: undefined,
-    },
+    port: 0,
+    protocol: 'udp' as const,
+    certificate: undefined,
+    codecs: ['PCMA', 'PCMU'] as const,
+    hz: DEFAULT_HZ,
+    rtpEvery: 1,
+    firstSequence: undefined,
+    loseEvery: 0,
+    rtcpEveryMs: 0,
+    subscriber: undefined,
+    isSecure: false,
+    instance: undefined,
+    regId: 1,
+    backup: undefined,
     policy: { kind: 'ring' } as const,
   };
   const credentials = password === undefined ? undefined : { username: user, password };

@@ -205,14 +205,19 @@ export class RtpStream {
     const sum = (of: (ledger: SequenceLedger) => number): number =>
       ledgers.reduce((total, ledger) => total + of(ledger), 0);
     return {
-      ...{ sent: this.#sent, received: this.#received, refused: this.#refused },
+      sent: this.#sent,
+      received: this.#received,
+      refused: this.#refused,
       lost: sum(({ lost }) => lost),
       duplicates: sum(({ duplicates }) => duplicates),
       reordered: sum(({ reordered }) => reordered),
       longestGapMs: this.#longestGapMs,
       quietMs: this.#lastMs === undefined ? undefined : this.#options.clock.monotonicMs() - this.#lastMs,
-      ...{ sources: this.#ledgers.size, ssrcs: [...this.#ledgers.keys()] },
-      ...{ payloadTypes: [...this.#payloadTypes], heard: this.#heard, keys: this.#keys },
+      sources: this.#ledgers.size,
+      ssrcs: [...this.#ledgers.keys()],
+      payloadTypes: [...this.#payloadTypes],
+      heard: this.#heard,
+      keys: this.#keys,
       heardThere: this.#rtcp?.heardThere,
     };
   }

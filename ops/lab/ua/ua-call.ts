@@ -147,10 +147,19 @@ export class UaCall {
 
   report(): CallReport {
     return {
-      ...{ id: this.id, agent: this.#agent.options.name, isIncoming: this.#isIncoming },
-      ...{ progress: this.#progress, status: this.#status, caller: this.#caller, dialled: this.#dialled },
-      ...{ sipCallId: this.sipCallId, times: this.#times, isHeld: this.#media.isHeld },
-      ...{ referred: this.#transfer.referred, endedBy: this.#endedBy, audio: this.rtp.report() },
+      id: this.id,
+      agent: this.#agent.options.name,
+      isIncoming: this.#isIncoming,
+      progress: this.#progress,
+      status: this.#status,
+      caller: this.#caller,
+      dialled: this.#dialled,
+      sipCallId: this.sipCallId,
+      times: this.#times,
+      isHeld: this.#media.isHeld,
+      referred: this.#transfer.referred,
+      endedBy: this.#endedBy,
+      audio: this.rtp.report(),
     };
   }
 
@@ -170,7 +179,10 @@ export class UaCall {
     this.#dialled = userIn(target);
     if (onStatus !== undefined) this.#onStatus = onStatus;
     const dialog = UaDialog.calling({
-      ...{ callId: `${this.#agent.token(12)}@${address}`, localTag: this.#agent.token(5), target, remoteUri },
+      callId: `${this.#agent.token(12)}@${address}`,
+      localTag: this.#agent.token(5),
+      target,
+      remoteUri,
       localUri: `<sip:${this.#caller}@${server.address}>`,
     });
     this.#begin(dialog, peer);
@@ -195,7 +207,8 @@ export class UaCall {
 
   #newTransfer(): UaTransfer {
     return new UaTransfer({
-      ...{ agent: this.#agent, exchange: this.#exchange },
+      agent: this.#agent,
+      exchange: this.#exchange,
       tell: (event) => {
         this.#tell(event);
       },

@@ -36,7 +36,10 @@ export class UaDialog {
   static called(request: SipMessage, localTag: string): UaDialog {
     const remoteUri = uriIn(headerOf(request, 'from'));
     const dialog = new UaDialog({
-      ...{ callId: headerOf(request, 'call-id'), localTag, remoteUri: `<${remoteUri}>`, target: remoteUri },
+      callId: headerOf(request, 'call-id'),
+      localTag,
+      remoteUri: `<${remoteUri}>`,
+      target: remoteUri,
       localUri: `<${uriIn(headerOf(request, 'to'))}>`,
     });
     dialog.#remoteTag = tagOf(headerOf(request, 'from'));

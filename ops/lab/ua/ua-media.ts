@@ -100,13 +100,11 @@ export class UaMedia {
     const codec = this.#options.codecs.filter(isSpoken).find((one) => theirs.codecs.includes(one));
     if (codec === undefined) return;
     this.rtp.connect({
-      ...{
-        address: theirs.address,
-        port: theirs.port,
-        rtcpPort: theirs.rtcpPort,
-        codec,
-        payloadType: PAYLOAD_TYPES[codec],
-      },
+      address: theirs.address,
+      port: theirs.port,
+      rtcpPort: theirs.rtcpPort,
+      codec,
+      payloadType: PAYLOAD_TYPES[codec],
       ownTypes: this.#options.codecs.filter(isSpoken).map((one) => PAYLOAD_TYPES[one]),
       keyType: this.#keyTypeOf(theirs),
       theirKey: theirs.isSecure ? theirs.key : undefined,
@@ -131,7 +129,11 @@ export class UaMedia {
     const theirs = this.#theirs;
     const common = theirs === undefined ? codecs : codecs.filter((one) => theirs.codecs.includes(one));
     return writeSdp({
-      ...{ address, ...this.#ports, version: this.#version, direction, key: this.#key },
+      address,
+      ...this.#ports,
+      version: this.#version,
+      direction,
+      key: this.#key,
       codecs: common.length === 0 ? codecs : common,
       keyType: this.#keyTypeOf(theirs),
       cryptoTag: theirs?.cryptoTag ?? '1',

@@ -76,7 +76,10 @@ export class Registration {
   ): void {
     const uri = `sip:${this.#server.address}`;
     this.#agent.transactions.request({
-      ...{ method: 'REGISTER', uri, body: '', to: this.#server },
+      method: 'REGISTER',
+      uri,
+      body: '',
+      to: this.#server,
       headers: [...this.#headers(expires), ...authorization],
       onResponse: (response) => {
         if (response.status < 200) return;

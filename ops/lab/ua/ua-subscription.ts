@@ -19,7 +19,10 @@ export function subscribe(agent: UserAgent, to: string, event: string, expires: 
   return new Promise((resolve) => {
     const send = (authorization: HeaderLines, challenges: number): void => {
       agent.transactions.request({
-        ...{ method: 'SUBSCRIBE', uri, body: '', to: server },
+        method: 'SUBSCRIBE',
+        uri,
+        body: '',
+        to: server,
         headers: [
           ['From', `<sip:${user}@${server.address}>;tag=${tag}`],
           ['To', `<sip:${to}@${server.address}>`],

@@ -167,8 +167,12 @@ export class Transactions {
     const { method, uri, headers, body, to } = request;
     const text = this.#write(method, uri, headers, body, branch);
     const pending: Pending = {
-      ...{ request, branch, text, timer: undefined },
-      ...{ hasProvisional: false, isCancelled: false },
+      request,
+      branch,
+      text,
+      timer: undefined,
+      hasProvisional: false,
+      isCancelled: false,
     };
     this.#pending.set(`${branch} ${method}`, pending);
     this.#sendAgainLater(pending, T1_MS, 0);

@@ -175,8 +175,16 @@ export class UserAgent {
     const { hz, clock, rng, address, codecs, isSecure, firstSequence, rtpEvery } = this.options;
     const { loseEvery, rtcpEveryMs } = this.options;
     return {
-      ...{ hz, clock, rng, address, codecs, isSecure, firstSequence, rtpEvery },
-      ...{ loseEvery, rtcpEveryMs },
+      hz,
+      clock,
+      rng,
+      address,
+      codecs,
+      isSecure,
+      firstSequence,
+      rtpEvery,
+      loseEvery,
+      rtcpEveryMs,
     };
   }
 
@@ -385,7 +393,9 @@ export class UserAgent {
     inside.acceptOffer(request.body);
     const { caller, dialled } = call.report();
     back.call = await this.call({
-      ...{ to: dialled, from: caller, media: outside },
+      to: dialled,
+      from: caller,
+      media: outside,
       onStatus: (status) => {
         if (status >= 300) call.reject(status);
         else if (status >= 200 && !call.isOver) call.answer();

@@ -17,7 +17,10 @@ export async function staffSeat(
   more: Partial<AgentOrder> = {},
 ): Promise<void> {
   await phones.open({
-    ...{ agent: extension, password: PASSWORD, rtpEvery: 0, policy: { kind: 'answer', afterMs: 0 } },
+    agent: extension,
+    password: PASSWORD,
+    rtpEvery: 0,
+    policy: { kind: 'answer', afterMs: 0 },
     address: `10.77.0.${String(100 + (Number(extension) % PHONE_ADDRESSES))}`,
     server: { address: SERVICE_ADDRESSES[node], port: 5060 },
     ...more,
@@ -40,7 +43,10 @@ export async function staffSeats(phones: UaFarm, seats: number): Promise<void> {
 export async function openCarriers(trunk: UaFarm): Promise<void> {
   for (const [index, node] of SITE_NODES.entries())
     await trunk.open({
-      ...{ agent: `carrier-${node}`, address: '10.77.0.20', port: 5060 + index * 10, rtpEvery: 0 },
+      agent: `carrier-${node}`,
+      address: '10.77.0.20',
+      port: 5060 + index * 10,
+      rtpEvery: 0,
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },
     });
 }

@@ -71,7 +71,10 @@ export class CallLab {
   async plugIn(extension: string, more: Partial<AgentOrder> = {}, node: SiteNodeId = 'a'): Promise<Phone> {
     const hz = toneOf(extension);
     await this.phones.open({
-      ...{ agent: extension, user: extension, password: examplePassword(extension), hz },
+      agent: extension,
+      user: extension,
+      password: examplePassword(extension),
+      hz,
       address: `10.77.0.${String(100 + (Number(extension) % 100))}`,
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       ...more,
@@ -96,7 +99,11 @@ export class CallLab {
 
   async openCarrier(more: Partial<AgentOrder> = {}, node: SiteNodeId = 'a'): Promise<void> {
     await this.trunk.open({
-      ...{ agent: 'carrier', user: 'carrier', address: '10.77.0.20', port: 5060, hz: CARRIER_HZ },
+      agent: 'carrier',
+      user: 'carrier',
+      address: '10.77.0.20',
+      port: 5060,
+      hz: CARRIER_HZ,
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       ...more,
     });

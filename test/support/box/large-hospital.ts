@@ -35,13 +35,22 @@ export function largeHospital(count: number, emergencySeats: number, more: objec
   const base = exampleTelephony() as { readonly realm: string };
   const pinHash = hashPin(PIN, Buffer.alloc(16, 7), COST);
   const seats = largeSeats(count).map(({ extension, node }, index) => ({
-    ...{ id: `seat-${extension}`, extension, user: extension, media: 'rtp', skills: [], dispatchNode: node },
+    id: `seat-${extension}`,
+    extension,
+    user: extension,
+    media: 'rtp',
+    skills: [],
+    dispatchNode: node,
     ha1: makeHa1(extension, base.realm, PASSWORD),
     departments: ['reception', 'emergency'],
     takesEmergencies: index < emergencySeats * 2,
   }));
   const callTakers = largeSeats(count).map(({ callTaker }) => ({
-    ...{ id: callTaker, name: `Call-taker ${callTaker}`, pinHash, departments: [], skills: [] },
+    id: callTaker,
+    name: `Call-taker ${callTaker}`,
+    pinHash,
+    departments: [],
+    skills: [],
   }));
   const telephony = { ...base, seats, callTakers, wrapUpMs: 0, testCallsEverySeconds: 0, ...more };
   return { routing, telephony: parseTelephony(telephony, { routing, site: parseSite(exampleSite()) }) };

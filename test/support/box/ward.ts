@@ -134,11 +134,9 @@ export class Ward {
   async open(expiresSeconds = 3600): Promise<void> {
     for (const [index, { extension, node }] of this.#seats.entries()) {
       await this.#phones.open({
-        ...{
-          agent: extension,
-          password: PASSWORD,
-          server: { address: '', port: 0 },
-        },
+        agent: extension,
+        password: PASSWORD,
+        server: { address: '', port: 0 },
         address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}`,
         ...kindOf(index, node),
       });
@@ -147,23 +145,19 @@ export class Ward {
     }
     for (const [index, node] of SITE_NODES.entries())
       await this.#trunk.open({
-        ...{
-          agent: `carrier-${node}`,
-          address: '10.77.0.20',
-          port: 5060 + index * 10,
-          codecs: ['PCMA'],
-          hz: CARRIER_HZ,
-          firstSequence: FIRST_SEQUENCE,
-        },
+        agent: `carrier-${node}`,
+        address: '10.77.0.20',
+        port: 5060 + index * 10,
+        codecs: ['PCMA'],
+        hz: CARRIER_HZ,
+        firstSequence: FIRST_SEQUENCE,
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       });
     await this.#phones.open({
-      ...{
-        agent: this.#colleague.extension,
-        password: PASSWORD,
-        address: '10.77.0.115',
-        hz: SEAT_HZ,
-      },
+      agent: this.#colleague.extension,
+      password: PASSWORD,
+      address: '10.77.0.115',
+      hz: SEAT_HZ,
       server: { address: SERVICE_ADDRESSES.b, port: 5060 },
       policy: { kind: 'answer', afterMs: 0 },
     });

@@ -19,8 +19,19 @@ import { PanelBrowser, readFirstCode } from './panel-browser.js';
 
 const FOLDER = join(projectRoot, 'artefacts/pictures');
 const PAGES = [
-  ...['overview', 'wall', 'calls', 'seat', 'people', 'nodes', 'routing', 'trunks', 'prompts', 'approvals'],
-  ...['accounts', 'settings', 'emergency'],
+  'overview',
+  'wall',
+  'calls',
+  'seat',
+  'people',
+  'nodes',
+  'routing',
+  'trunks',
+  'prompts',
+  'approvals',
+  'accounts',
+  'settings',
+  'emergency',
 ];
 /** A chart is loaded after its page. */
 const WITH_CHART = ['overview', 'wall', 'emergency'];
@@ -72,7 +83,11 @@ async function main(words: readonly string[]): Promise<void> {
   const { box } = makeTestBox({ isAllDay: true });
   await mkdir(FOLDER, { recursive: true });
   const traffic = new HospitalTraffic({
-    ...{ box, clock, addresses: SERVICE_ADDRESSES, hasGuests: false, rng: systemRng() },
+    box,
+    clock,
+    addresses: SERVICE_ADDRESSES,
+    hasGuests: false,
+    rng: systemRng(),
     settings: { callsPerMinute: 30, talkMsMean: 14_000, nodes: Object.keys(SERVICE_ADDRESSES) },
     say: (sentence) => process.stdout.write(`${sentence}\n`),
   });

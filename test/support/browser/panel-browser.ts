@@ -24,7 +24,9 @@ export const HOST_NAME = 'wardline.hospital.example';
 async function trustSite(box: Box, address: string): Promise<string[]> {
   const read = [
     `openssl s_client -connect ${address}:8443 </dev/null 2>/dev/null`,
-    ...['openssl x509 -pubkey -noout', 'openssl pkey -pubin -outform der', 'openssl dgst -sha256 -binary'],
+    'openssl x509 -pubkey -noout',
+    'openssl pkey -pubin -outform der',
+    'openssl dgst -sha256 -binary',
   ].join(' | ');
   const digest = await box.runIn('his', ['sh', '-c', `${read} | base64`]);
   return [
@@ -230,7 +232,8 @@ export class PanelBrowser {
       return violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
         .map(({ id, impact, nodes }) => ({
-          ...{ id, impact },
+          id,
+          impact,
           targets: nodes.slice(0, 5).map(({ target }) => target.join(' ')),
         }));
     });

@@ -55,9 +55,12 @@ async function startEngine({ name, address }: SuiteHost): Promise<void> {
     process.execPath,
     '--enable-source-maps',
     engineMain,
-    ...['--control', `${address}:${String(CONTROL_PORT)}`],
-    ...['--secret', CONTROL_SECRET],
-    ...['--listen', `udp:${address}:${String(SIP_PORT)}`],
+    '--control',
+    `${address}:${String(CONTROL_PORT)}`,
+    '--secret',
+    CONTROL_SECRET,
+    '--listen',
+    `udp:${address}:${String(SIP_PORT)}`,
   ]);
   children.push(spawn(program, args, { stdio: ['ignore', file, file] }));
   await waitFor(`the engine ${name} is ready`, async () => {

@@ -70,8 +70,14 @@ export class Testbed {
   /** @param name of a file in the suite's folder, without its ending */
   async runFile(name: string, signal: AbortSignal): Promise<SuiteFileResult> {
     const [program, ...args] = diesWithParent([
-      ...['nsenter', '--net', '--target', String(this.#pid)],
-      ...[process.execPath, '--import', STAND_INS, join(this.#folder, 'test', `${name}.js`)],
+      'nsenter',
+      '--net',
+      '--target',
+      String(this.#pid),
+      process.execPath,
+      '--import',
+      STAND_INS,
+      join(this.#folder, 'test', `${name}.js`),
     ]);
     const before = await this.#readLogs();
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -104,7 +110,11 @@ export async function startTestbed(t: TestContext): Promise<Testbed> {
   const namespaces = ['unshare', '--net', '--mount'];
   const [program, ...args] = diesWithParent([
     ...namespaces,
-    ...[process.execPath, '--enable-source-maps', TESTBED_MAIN, folder, ENGINE_MAIN],
+    process.execPath,
+    '--enable-source-maps',
+    TESTBED_MAIN,
+    folder,
+    ENGINE_MAIN,
   ]);
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const output = captured(child);

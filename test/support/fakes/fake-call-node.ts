@@ -68,15 +68,13 @@ export class FakeCallNode {
     const partner = id === 'a' ? 'b' : 'a';
     const isLinked = (): boolean => this.#partner !== undefined;
     this.control = new CallControl({
-      ...{
-        node: id,
-        isStandby: false,
-        serviceAddresses: SERVICE_ADDRESSES,
-        telephony,
-        routing,
-        facts,
-        clock,
-      },
+      node: id,
+      isStandby: false,
+      serviceAddresses: SERVICE_ADDRESSES,
+      telephony,
+      routing,
+      facts,
+      clock,
       partner: {
         id: partner,
         link: {
@@ -86,12 +84,11 @@ export class FakeCallNode {
           send: (message) => this.#send(message),
         },
       },
-      ...{
-        dispatch: dispatchSettingsOf(telephony, routing),
-        media: this.#media(),
-        ports: { sip: 5060, sipTls: 5061 },
-      },
-      ...{ signalling: this.#signalling(), prompts: new PromptFiles('/prompts', () => ['zh']) },
+      dispatch: dispatchSettingsOf(telephony, routing),
+      media: this.#media(),
+      ports: { sip: 5060, sipTls: 5061 },
+      signalling: this.#signalling(),
+      prompts: new PromptFiles('/prompts', () => ['zh']),
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: () => undefined,
@@ -108,7 +105,8 @@ export class FakeCallNode {
       isFenced: () => false,
       onCopies: () => undefined,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
-      ...{ rng: seededRng(id), log: openLog({ name: 'test', level: 'silent' }) },
+      rng: seededRng(id),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     this.control.start();
   }
@@ -136,7 +134,12 @@ export class FakeCallNode {
   register(extension: string, sipCallId = extension, aor = extension): number {
     const contact = { uri: `sip:${extension}@10.77.0.100`, expiresSeconds: 3600 };
     const answer = this.control.onRegister({
-      ...{ user: extension, aor, isRemoveAll: false, sipCallId, cseq: 1, source: CARRIER },
+      user: extension,
+      aor,
+      isRemoveAll: false,
+      sipCallId,
+      cseq: 1,
+      source: CARRIER,
       contacts: [{ ...contact, instance: undefined, regId: undefined }],
     });
     return answer.status;
@@ -166,9 +169,20 @@ export class FakeCallNode {
   ): void {
     const user = documents.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
     this.control.onIncoming({
-      ...{ callId, sipCallId, legId: `${callId}-0`, user, dialled, to: dialled, claimedNumber: from },
-      ...{ source: CARRIER, localAddress: SERVICE_ADDRESSES.get(home) ?? '', sdp, waitedMs: 0 },
-      ...{ listeningPort: 5060, isPrivate: false, replaced: this.replaced },
+      callId,
+      sipCallId,
+      legId: `${callId}-0`,
+      user,
+      dialled,
+      to: dialled,
+      claimedNumber: from,
+      source: CARRIER,
+      localAddress: SERVICE_ADDRESSES.get(home) ?? '',
+      sdp,
+      waitedMs: 0,
+      listeningPort: 5060,
+      isPrivate: false,
+      replaced: this.replaced,
     });
   }
 
@@ -252,18 +266,19 @@ export class FakeCallNode {
       adopt: () => undefined,
       openAlone: (_leg, offer) =>
         offer === '' ? Promise.reject(mediaErrors.MEDIA_NO_CODEC({ offered: 'nothing' })) : sdp(),
-      ...{ offerAlone: sdp, offerFrom: sdp, joinTo: sdp, renew: sdp },
-      ...{
-        answerAlone: ({ legTag: legId }) => {
-          if (this.isHasty) this.control.onLeg({ kind: 'ended', legId, cause: 'hung up' });
-          return sdp().then(() => undefined);
-        },
-        unblock: done,
-        findLost: done,
-        stopPlaying: done,
-        writeDown: done,
-        takeOver: done,
+      offerAlone: sdp,
+      offerFrom: sdp,
+      joinTo: sdp,
+      renew: sdp,
+      answerAlone: ({ legTag: legId }) => {
+        if (this.isHasty) this.control.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+        return sdp().then(() => undefined);
       },
+      unblock: done,
+      findLost: done,
+      stopPlaying: done,
+      writeDown: done,
+      takeOver: done,
       play: () => Promise.resolve({ lengthMs: 1000 }),
       giveBack: (mediaCallId) => {
         this.givenBack.push(mediaCallId);

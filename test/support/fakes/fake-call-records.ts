@@ -24,8 +24,18 @@ import {
 } from '../../../cluster/store/call-record-read-port.js';
 
 const UNKNOWN = {
-  ...{ department: null, priority: 0, isEmergency: false, answeredWallMs: null, seat: null, callTaker: null },
-  ...{ recording: null, endedWallMs: null, waitedMs: null, talkedMs: null, endReason: null, mos: null },
+  department: null,
+  priority: 0,
+  isEmergency: false,
+  answeredWallMs: null,
+  seat: null,
+  callTaker: null,
+  recording: null,
+  endedWallMs: null,
+  waitedMs: null,
+  talkedMs: null,
+  endReason: null,
+  mos: null,
   disposition: null,
 };
 
@@ -72,8 +82,11 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     const answeredMs = call.answeredWallMs ?? endedWallMs;
     this.#calls.set(callId, {
       ...call,
-      ...{ endedWallMs, endReason: reason, mos: mos ?? null },
-      ...{ waitedMs: answeredMs - call.openedWallMs, talkedMs: endedWallMs - answeredMs },
+      endedWallMs,
+      endReason: reason,
+      mos: mos ?? null,
+      waitedMs: answeredMs - call.openedWallMs,
+      talkedMs: endedWallMs - answeredMs,
     });
     this.step(callId, { kind: 'ended', detail: { reason } });
   }
@@ -153,7 +166,8 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     const steps = this.#steps.filter((step) => step.callId === callId);
     const triggers = this.#triggers.filter((trigger) => trigger.callId === callId);
     return Promise.resolve({
-      ...{ call, triggers },
+      call,
+      triggers,
       steps: steps.map(({ kind, detail, node, wallMs }) => ({ kind, detail, node, wallMs })),
     });
   }

@@ -43,7 +43,9 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
 
   #activate(kind: string, version: number, activatedBy: string): DocumentVersion {
     const activated = {
-      ...{ isActive: true, activatedBy, activatedWallMs: (this.#nowMs += 1) },
+      isActive: true,
+      activatedBy,
+      activatedWallMs: (this.#nowMs += 1),
       isRolledBack: false,
     };
     this.#documents = this.#documents.map((one) => {
@@ -144,7 +146,14 @@ function versionOf(document: StoredDocument): DocumentVersion {
   const { kind, version, sha256, createdBy, createdWallMs } = document;
   const { isActive, activatedBy, activatedWallMs, isRolledBack } = document;
   return {
-    ...{ kind, version, sha256, createdBy, createdWallMs },
-    ...{ isActive, activatedBy, activatedWallMs, isRolledBack },
+    kind,
+    version,
+    sha256,
+    createdBy,
+    createdWallMs,
+    isActive,
+    activatedBy,
+    activatedWallMs,
+    isRolledBack,
   };
 }

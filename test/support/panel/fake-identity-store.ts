@@ -33,7 +33,8 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
     return {
       accounts: this.oldCopy ?? [...this.accounts.values()],
       nodes: [...this.nodes.values()],
-      ...{ revocations, approvals },
+      revocations,
+      approvals,
     };
   }
 

@@ -20,7 +20,11 @@ export const HOUSE_GROUPS = [
 
 export async function knowsItsPeople(directory: HouseDirectoryPort): Promise<void> {
   const person = (name: string, displayName: string, groups: readonly string[]): HousePerson => ({
-    ...{ from: 'ldap', subject: name, name, displayName, hasSecondFactor: false },
+    from: 'ldap',
+    subject: name,
+    name,
+    displayName,
+    hasSecondFactor: false,
     groups: groups.map(groupDn),
   });
   const liNa = person('li.na', '李娜', ['operations', 'system']);

@@ -36,7 +36,10 @@ function configuration(): Readonly<Record<string, unknown>> {
     findAccount: (_context: unknown, accountId: string) => ({
       accountId,
       claims: async () => ({
-        ...{ sub: accountId, preferred_username: 'Sun.Li', name: '孙丽', groups: ['nurses', 'choir'] },
+        sub: accountId,
+        preferred_username: 'Sun.Li',
+        name: '孙丽',
+        groups: ['nurses', 'choir'],
       }),
     }),
     features: { devInteractions: { enabled: false } },
@@ -70,9 +73,13 @@ export async function startOidcHouse(t: TestContext): Promise<House> {
   writeFileSync(`${folder}/client-secret`, `${CLIENT.client_secret}\n`);
   return {
     settings: {
-      ...{ issuer, caFile: certificate, clientId: CLIENT.client_id },
+      issuer,
+      caFile: certificate,
+      clientId: CLIENT.client_id,
       clientSecretFile: `${folder}/client-secret`,
-      ...{ scope: 'openid profile', nameClaim: 'preferred_username', groupsClaim: 'groups' },
+      scope: 'openid profile',
+      nameClaim: 'preferred_username',
+      groupsClaim: 'groups',
       names: { zh: '统一登录', en: 'Hospital login' },
       groups: [{ group: 'nurses', roles: ['callTaker'], departments: [] }],
     },

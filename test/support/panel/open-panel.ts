@@ -104,10 +104,18 @@ const NO_PROMPTS: PromptsPort = {
 
 export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
   status: { calls: 0, opened: 0, waiting: 0, seatsReady: 0, isMediaReachable: true },
-  ...{ calls: [], seats: [], trunks: [], queue: [], routingDryRun: null },
+  calls: [],
+  seats: [],
+  trunks: [],
+  queue: [],
+  routingDryRun: null,
   directory: {
     departments: [{ id: 'reception', names: { zh: '总机', en: 'Reception' } }],
-    ...{ seats: [], callTakers: [], trunks: [], reasons: [], dispositions: [] },
+    seats: [],
+    callTakers: [],
+    trunks: [],
+    reasons: [],
+    dispositions: [],
   },
 };
 
@@ -128,7 +136,8 @@ function makeIdentity(
   const tokens = new SessionTokens({
     clock,
     keys: {
-      ...{ nodeId, privateKey },
+      nodeId,
+      privateKey,
       publicKeyOf: (id) => {
         const pem = book.findNode(id)?.tokenKey;
         return pem === undefined ? undefined : publicKeys.read(pem);
@@ -137,13 +146,19 @@ function makeIdentity(
   });
   const firstCode = { isRight: (given: string) => given === FIRST_CODE };
   return new Identity({
-    ...{ node: nodeId, siteId: 'box', book, store, journal: store, tokens, firstCode, clock, rng },
-    ...{
-      passwords: plainPasswords,
-      passkeys: setup.passkeys ?? noPasskeys,
-      house: setup.house ?? { settings: {} },
-      nextId: createIdSource({ node: nodeId, clock, rng }),
-    },
+    node: nodeId,
+    siteId: 'box',
+    book,
+    store,
+    journal: store,
+    tokens,
+    firstCode,
+    clock,
+    rng,
+    passwords: plainPasswords,
+    passkeys: setup.passkeys ?? noPasskeys,
+    house: setup.house ?? { settings: {} },
+    nextId: createIdSource({ node: nodeId, clock, rng }),
   });
 }
 
@@ -196,8 +211,12 @@ async function logInAs(
   const { store, book, tokens, clock } = identity.options;
   const account: AccountRecord = {
     ...identity.newRecord({
-      ...{ name: `someone-${String(book.accounts.length)}`, displayName: 'Someone', roles, departments },
-      ...{ passwordHash: 'plain a long password', by: 'test' },
+      name: `someone-${String(book.accounts.length)}`,
+      displayName: 'Someone',
+      roles,
+      departments,
+      passwordHash: 'plain a long password',
+      by: 'test',
     }),
     totpKey: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ',
   };
@@ -214,8 +233,13 @@ function optionsOf(site: Site, nodeId: string): PanelOptions {
     node: NODE,
     homes: new Map([['127.0.0.1', 'a']]),
     settings: {
-      ...{ siteId: 'box', layout: 'pair+dr', zone: 'Asia/Shanghai', node: nodeId, version: '0.0.0' },
-      ...{ ports: site.ports, advertIntervalMs: 30 },
+      siteId: 'box',
+      layout: 'pair+dr',
+      zone: 'Asia/Shanghai',
+      node: nodeId,
+      version: '0.0.0',
+      ports: site.ports,
+      advertIntervalMs: 30,
     },
   };
 }
@@ -251,7 +275,13 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const [filters, records]: [CallFilter[], KnownCall[]] = [[], []];
   const server = buildServer(
     {
-      ...{ status, identity, live, orders, peers, clock, log },
+      status,
+      identity,
+      live,
+      orders,
+      peers,
+      clock,
+      log,
       records: makeRecords(records, filters),
       prompts,
     },
@@ -262,7 +292,16 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     },
   );
   return {
-    ...{ server, identity, live, store, clock, logged, orders: asked, answers, filters, records },
+    server,
+    identity,
+    live,
+    store,
+    clock,
+    logged,
+    orders: asked,
+    answers,
+    filters,
+    records,
     logIn: (roles, departments = []) => logInAs(identity, roles, departments),
     headers: (cookie) => ({ 'x-wardline': '1', ...(cookie === undefined ? {} : { cookie }) }),
   };

@@ -127,7 +127,9 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
       readerDn: READER,
       readerPasswordFile: `${folder}/reader-password`,
       peopleDn: PEOPLE,
-      ...{ nameAttribute: 'uid', displayNameAttribute: 'cn', memberAttribute: 'member' },
+      nameAttribute: 'uid',
+      displayNameAttribute: 'cn',
+      memberAttribute: 'member',
       groups: HOUSE_GROUPS.map(({ group }) => ({ group, roles: ['operations'], departments: [] })),
     },
   };

@@ -28,7 +28,10 @@ export class SoftwareAuthenticator {
     length.writeUInt16BE(this.#id.length);
     const authData = Buffer.concat([
       this.#data(place, this.#flags | HAS_KEY),
-      ...[Buffer.alloc(16), length, this.#id, this.#coseKey()],
+      Buffer.alloc(16),
+      length,
+      this.#id,
+      this.#coseKey(),
     ]);
     const attestation = new Map<string, unknown>([
       ['fmt', 'none'],

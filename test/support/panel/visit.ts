@@ -41,7 +41,9 @@ export async function post(panel: OpenedPanel, url: string, payload?: object, co
   const method = payload === undefined && url === '/api/session' ? 'GET' : 'POST';
   const headers = { ...panel.headers(cookie === '' ? undefined : cookie), host: HOST };
   const answer = await panel.server.inject({
-    ...{ method, url, headers },
+    method,
+    url,
+    headers,
     ...(payload === undefined ? {} : { payload }),
   });
   return { status: answer.statusCode, cookie: keep(cookie, answer.cookies), body: answer.json() };

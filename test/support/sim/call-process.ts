@@ -116,26 +116,26 @@ export class CallProcess {
     this.#options = options;
     const { node, partner, documents, link, clock, rng, facts, observer } = options;
     this.control = new CallControl({
-      ...{ node, partner: { id: partner, link }, serviceAddresses: options.serviceAddresses },
-      ...{ ...documents, dispatch: dispatchOf(documents), media: mediaOf(options, this.#media) },
-      ...{
-        signalling: options.signalling,
-        prompts: new PromptFiles('/prompts', () => ['zh']),
-        observer,
-        facts,
-      },
-      ...{
-        nextCallId: options.nextCallId,
-        onCopies: () => undefined,
-        ports: { sip: 5060, sipTls: 5061 },
-        isStandby: false,
-        credentialsOf: () => undefined,
-        isIsland: () => Promise.resolve(false),
-        isFenced: () => false,
-        clock,
-        rng,
-        log,
-      },
+      node,
+      partner: { id: partner, link },
+      serviceAddresses: options.serviceAddresses,
+      ...documents,
+      dispatch: dispatchOf(documents),
+      media: mediaOf(options, this.#media),
+      signalling: options.signalling,
+      prompts: new PromptFiles('/prompts', () => ['zh']),
+      observer,
+      facts,
+      nextCallId: options.nextCallId,
+      onCopies: () => undefined,
+      ports: { sip: 5060, sipTls: 5061 },
+      isStandby: false,
+      credentialsOf: () => undefined,
+      isIsland: () => Promise.resolve(false),
+      isFenced: () => false,
+      clock,
+      rng,
+      log,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
     });
   }
@@ -152,7 +152,11 @@ export class CallProcess {
     const { node, signalling, engine, facts, partnerFacts, clock, disguise } = this.#options;
     control.start();
     const past = restoreFacts({
-      ...{ node, facts, control, clock, log },
+      node,
+      facts,
+      control,
+      clock,
+      log,
       holdings: () => Promise.resolve(this.#options.holders()),
     });
     await past;
@@ -161,22 +165,25 @@ export class CallProcess {
       adoptCalls(known, { control, signalling, clock, log, homes: known.homes, moved: known.outdated.calls }),
     );
     const takeover = new Takeover({
-      ...{ node, control: disguise?.(control) ?? control, signalling, engine, facts, partnerFacts },
-      ...{
-        media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
-        counters: {
-          compare: (calls, _isPlanned, onLost) => {
-            onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
-            return Promise.resolve();
-          },
+      node,
+      control: disguise?.(control) ?? control,
+      signalling,
+      engine,
+      facts,
+      partnerFacts,
+      media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
+      counters: {
+        compare: (calls, _isPlanned, onLost) => {
+          onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
+          return Promise.resolve();
         },
-        before: adopted,
-        partner: undefined,
-        onTaken: () => undefined,
-        journal: { audit: () => undefined },
-        clock,
-        log,
       },
+      before: adopted,
+      partner: undefined,
+      onTaken: () => undefined,
+      journal: { audit: () => undefined },
+      clock,
+      log,
     });
     await takeover.restore();
     const records = {

@@ -198,7 +198,8 @@ export class PairDay {
     this.#hardLeft = isHard ? 1 : 0;
     this.#callTakers = EXTENSIONS.map((extension) => new CallTaker(extension, this));
     this.model = new PairModel({
-      ...{ rng, documents },
+      rng,
+      documents,
       ...(disguise === undefined ? {} : { disguise }),
       findPerson: (uri) =>
         [...this.#callTakers, ...this.patients].find(({ name }) => uri.startsWith(`sip:${name}@`)),
@@ -315,8 +316,13 @@ export class PairDay {
       EXTENSIONS.map((extension) => {
         const seatId = `seat-${extension}`;
         const binding = {
-          ...{ uri: `sip:${extension}@10.77.0.100`, untilWallMs: nowWallMs + 3_600_000, instance: undefined },
-          ...{ regId: undefined, sipCallId: extension, cseq: 1, sinceWallMs: nowWallMs },
+          uri: `sip:${extension}@10.77.0.100`,
+          untilWallMs: nowWallMs + 3_600_000,
+          instance: undefined,
+          regId: undefined,
+          sipCallId: extension,
+          cseq: 1,
+          sinceWallMs: nowWallMs,
         };
         const state = {
           ...openSeat(seatId, nowWallMs),

@@ -266,7 +266,13 @@ export class PairModel {
     const signalling = new SignallingModel(engine, clock);
     const link = this.#link;
     const process = new CallProcess({
-      ...{ node: id, partner: partner.id, clock, rng, documents, serviceAddresses: ADDRESSES, signalling },
+      node: id,
+      partner: partner.id,
+      clock,
+      rng,
+      documents,
+      serviceAddresses: ADDRESSES,
+      signalling,
       engine: {
         takeOver: (home, generation, isUntaken) =>
           engine.takeOver({ home, generation, isUntaken }, partner.liveState, clock),
@@ -279,7 +285,8 @@ export class PairModel {
           return Promise.resolve();
         },
       },
-      ...{ facts: liveState.factsOf(clock), partnerFacts: partner.liveState.replicaFactsOf(clock) },
+      facts: liveState.factsOf(clock),
+      partnerFacts: partner.liveState.replicaFactsOf(clock),
       link: {
         get isUp() {
           return link.isUp;

@@ -367,11 +367,19 @@ export class SignallingModel implements SignallingPort {
       leg.legId = `${callId}-0`;
       this.#legs.set(leg.legId, leg);
       this.#listener?.onIncoming({
-        ...{ callId, sipCallId: line.id, legId: leg.legId, user: undefined, to: '', sdp: line.person.name },
+        callId,
+        sipCallId: line.id,
+        legId: leg.legId,
+        user: undefined,
+        to: '',
+        sdp: line.person.name,
         source: { address: '10.77.0.20', port: 5060, protocol: 'udp' },
         localAddress: this.#engine.network.addressOf(line.home),
-        ...{ dialled: line.dialled, waitedMs: 0, claimedNumber: line.person.name },
-        ...{ listeningPort: 5060, isPrivate: false },
+        dialled: line.dialled,
+        waitedMs: 0,
+        claimedNumber: line.person.name,
+        listeningPort: 5060,
+        isPrivate: false,
       });
     });
   }

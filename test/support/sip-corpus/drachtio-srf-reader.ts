@@ -28,9 +28,25 @@ const SrfSipMessage = require('drachtio-srf/lib/sip-parser/message.js') as SrfMe
 
 /** Every header that drachtio-srf has a parser of its own for. */
 export const SRF_PARSED_HEADERS = [
-  ...['from', 'to', 'contact', 'via', 'cseq', 'call-id', 'route', 'record-route', 'path', 'content-length'],
-  ...['www-authenticate', 'proxy-authenticate', 'authorization', 'proxy-authorization'],
-  ...['authentication-info', 'refer-to', 'referred-by', 'p-asserted-identity', 'remote-party-id'],
+  'from',
+  'to',
+  'contact',
+  'via',
+  'cseq',
+  'call-id',
+  'route',
+  'record-route',
+  'path',
+  'content-length',
+  'www-authenticate',
+  'proxy-authenticate',
+  'authorization',
+  'proxy-authorization',
+  'authentication-info',
+  'refer-to',
+  'referred-by',
+  'p-asserted-identity',
+  'remote-party-id',
 ];
 
 /** @throws Error where drachtio-srf does: for what it cannot read */

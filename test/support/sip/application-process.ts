@@ -55,10 +55,16 @@ export class ApplicationProcess {
   ): Promise<ApplicationProcess> {
     const program = fileURLToPath(new URL(`applications/${name}-app-main.js`, import.meta.url));
     const words = [
-      ...['--control', `${engine.control.address}:${String(engine.control.port)}`, '--secret', engine.secret],
+      '--control',
+      `${engine.control.address}:${String(engine.control.port)}`,
+      '--secret',
+      engine.secret,
       ...(options.tags ?? []).flatMap((tag) => ['--tag', tag]),
       ...(options.methods ?? []).flatMap((method) => ['--method', method]),
-      ...['--options', JSON.stringify(options.options ?? {}), '--uri', options.uri ?? ''],
+      '--options',
+      JSON.stringify(options.options ?? {}),
+      '--uri',
+      options.uri ?? '',
       ...(options.adopt === true ? ['--adopt'] : []),
     ];
     const child = new LineProcess({

@@ -31,7 +31,13 @@ export async function openCallRecords(options: {
     await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: 2000 });
   };
   const writer = new BatchingWriter({
-    ...{ outbox, store, migrate, clock, rng, log, delayMsMax: 500 },
+    outbox,
+    store,
+    migrate,
+    clock,
+    rng,
+    log,
+    delayMsMax: 500,
     plan: planCallStatements,
     combine: combineCallStatements,
     refused: new RefusedFile(files),

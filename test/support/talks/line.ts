@@ -81,15 +81,18 @@ export class Line {
     const { clock, rng, ticker } = this.#options;
     const { hz, isSecure, hasToneKeys = false, firstSequence } = telephone;
     const media = new UaMedia({
-      ...{
-        address: ADDRESS,
-        codecs: codecs ?? telephone.codecs,
-        isSecure,
-        hz,
-        rtpEvery: 1,
-        firstSequence,
-      },
-      ...{ hasToneKeys, loseEvery: 0, rtcpEveryMs: 0, clock, rng, onKey: () => undefined },
+      address: ADDRESS,
+      codecs: codecs ?? telephone.codecs,
+      isSecure,
+      hz,
+      rtpEvery: 1,
+      firstSequence,
+      hasToneKeys,
+      loseEvery: 0,
+      rtcpEveryMs: 0,
+      clock,
+      rng,
+      onKey: () => undefined,
     });
     ticker.add(media.rtp);
     return media;

@@ -95,8 +95,13 @@ export class TalkLab {
     const findRecording = (prompt: string): string => (prompt === 'music/hold' ? music : greeting);
     this.#prompts = new PromptFiles(directory, () => ['zh'], findRecording);
     this.media = new RtpengineMedia({
-      ...{ url: relay.url, loopback: 'lo', interfaceOf: () => 'lo', dtmfPort: keysPort },
-      ...{ readCopy: () => Promise.resolve(false), clock: this.clock, log: this.#log },
+      url: relay.url,
+      loopback: 'lo',
+      interfaceOf: () => 'lo',
+      dtmfPort: keysPort,
+      readCopy: () => Promise.resolve(false),
+      clock: this.clock,
+      log: this.#log,
       onEvent: (event) => {
         if (event.kind === 'lost') this.#find(event.mediaCallId)?.apply({ kind: 'mediaLost' });
         if (event.kind === 'dtmf') this.#keys.set(event.leg.legTag, event.key);
@@ -182,8 +187,12 @@ export class TalkLab {
     const state: CallState =
       mediaCallId === undefined ? opened : { ...opened, caller: { ...opened.caller, isAnswered: true } };
     const call: RunningCall = new RunningCall(state, {
-      ...{ media: this.media, signalling: this.#signalling, prompts: this.#prompts, ringFirstMs },
-      ...{ clock: this.clock, log: this.#log },
+      media: this.media,
+      signalling: this.#signalling,
+      prompts: this.#prompts,
+      ringFirstMs,
+      clock: this.clock,
+      log: this.#log,
       house: this.#house((offerId, seatId) => {
         call.apply({ kind: 'offerGranted', offerId, seatId });
       }),
@@ -200,8 +209,12 @@ export class TalkLab {
         const telephone = this.#telephones.get(nameOf(target));
         if (telephone === undefined) return undefined;
         return {
-          ...{ devices: [[telephone.name]], from: { number: '1', name: undefined }, headers: {} },
-          ...{ credentials: undefined, localAddress: undefined, ringMs: 30_000 },
+          devices: [[telephone.name]],
+          from: { number: '1', name: undefined },
+          headers: {},
+          credentials: undefined,
+          localAddress: undefined,
+          ringMs: 30_000,
           media: telephone.isSecure ? 'srtp' : 'rtp',
         };
       },

@@ -26,8 +26,14 @@ spec('the calls that call control tells of', (it) => {
     const party = { kind: 'trunk', trunkId: 'main', number: '', withheldNumber: '13800138000' } as const;
     const call = openCall(
       {
-        ...{ callId: 'c', sipCallId: 's', home: 'a', direction: 'inbound', mediaCallId: 'm', sdp: '' },
-        ...{ dialled: '1', party },
+        callId: 'c',
+        sipCallId: 's',
+        home: 'a',
+        direction: 'inbound',
+        mediaCallId: 'm',
+        sdp: '',
+        dialled: '1',
+        party,
       },
       0,
     );
@@ -43,16 +49,31 @@ spec('the calls that call control tells of', (it) => {
   it('are emergencies also while the patient is called back', () => {
     const call = openCall(
       {
-        ...{ callId: 'c', sipCallId: 's', home: 'a', direction: 'outbound', mediaCallId: 'm', sdp: '' },
-        ...{ dialled: '13800138000', party: { kind: 'seat', seatId: 's1' } },
+        callId: 'c',
+        sipCallId: 's',
+        home: 'a',
+        direction: 'outbound',
+        mediaCallId: 'm',
+        sdp: '',
+        dialled: '13800138000',
+        party: { kind: 'seat', seatId: 's1' },
       },
       0,
     );
     const place = {
-      ...{ departmentId: 'emergency', priority: 0, skills: [], arrivedWallMs: 0, trigger: 'lost' },
+      departmentId: 'emergency',
+      priority: 0,
+      skills: [],
+      arrivedWallMs: 0,
+      trigger: 'lost',
     };
     const callback = {
-      ...{ entryId: 'k', place, number: '13800138000', trunkId: 'main', reason: 'lost', ofCallId: 'b' },
+      entryId: 'k',
+      place,
+      number: '13800138000',
+      trunkId: 'main',
+      reason: 'lost',
+      ofCallId: 'b',
       attempts: 1,
     } as const;
     const parts = { control: { calls: [{ ...call, callback }] }, books: {} } as unknown as AdminParts;

@@ -61,7 +61,8 @@ class Bench {
       },
       findCall: (legId) => (legId.startsWith('other') ? this.other : this.own),
       ownLeg: () => undefined,
-      ...{ clock: this.clock, log: openLog({ name: 'test', level: 'silent' }) },
+      clock: this.clock,
+      log: openLog({ name: 'test', level: 'silent' }),
     });
   }
 

@@ -137,8 +137,12 @@ spec('somebody who guesses at PINs', (it) => {
     assert.is(await logIn(b, '8006', '1005'), 'loginLocked');
     const next = new FakeCallNode('a', clock, a.facts);
     await restoreFacts({
-      ...{ node: 'a', facts: a.facts, control: next.control, clock },
-      ...{ holdings: () => Promise.resolve([]), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'a',
+      facts: a.facts,
+      control: next.control,
+      clock,
+      holdings: () => Promise.resolve([]),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     assert.is(await logIn(next, '8005', '1005'), 'loginLocked');
     await clock.advance(30_000);
@@ -273,8 +277,12 @@ spec('a seat that is in a call', (it) => {
     a.disconnect();
     const next = new FakeCallNode('b', clock, b.facts);
     await restoreFacts({
-      ...{ node: 'b', facts: b.facts, control: next.control, clock },
-      ...{ holdings: () => Promise.resolve([]), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'b',
+      facts: b.facts,
+      control: next.control,
+      clock,
+      holdings: () => Promise.resolve([]),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     // Its calls go on when the SIP engine has said who is on the line.
     a.connect(next);
@@ -437,8 +445,12 @@ spec('an emergency that was none', (it) => {
     await clock.advance(SOON_MS);
     const next = new FakeCallNode('a', clock, a.facts);
     const { calls, entries } = await restoreFacts({
-      ...{ node: 'a', facts: a.facts, control: next.control, clock },
-      ...{ holdings: () => Promise.resolve([]), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'a',
+      facts: a.facts,
+      control: next.control,
+      clock,
+      holdings: () => Promise.resolve([]),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     next.control.expect(calls, entries);
     assert.ok(next.control.triggers.undo(callId));
@@ -521,8 +533,12 @@ spec('an emergency that is raised', (it) => {
     assert.ok(a.control.calls[0]?.caller.isAnswered);
     const next = new FakeCallNode('a', clock, a.facts);
     const { calls, entries } = await restoreFacts({
-      ...{ node: 'a', facts: a.facts, control: next.control, clock },
-      ...{ holdings: () => Promise.resolve([]), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'a',
+      facts: a.facts,
+      control: next.control,
+      clock,
+      holdings: () => Promise.resolve([]),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     next.control.expect(calls, entries);
     assert.is(next.control.triggers.trigger(callId, typed('胸痛'))?.outcome, 'done');
@@ -566,8 +582,12 @@ spec('a seat that has picked up while the caller still hears ringing', (it) => {
     assert.equal([before?.name, before?.caller.isAnswered], ['connecting', false]);
     const next = new FakeCallNode('a', clock, a.facts);
     const { calls, entries } = await restoreFacts({
-      ...{ node: 'a', facts: a.facts, control: next.control, clock },
-      ...{ holdings: () => Promise.resolve([]), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'a',
+      facts: a.facts,
+      control: next.control,
+      clock,
+      holdings: () => Promise.resolve([]),
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     next.control.expect(calls, entries);
     next.comes(callId, before?.sipCallId ?? '', PATIENT, EMERGENCY);

@@ -21,12 +21,21 @@ function bench(people: Readonly<Record<string, string>> = {}) {
   const clock = new FakeClock();
   const store = new FakeCallRecords('a', clock);
   const records = new CallRecords({
-    ...{ records: store, generation: () => 1, callTakerOf: (seatId) => people[seatId], nextId: () => 't1' },
+    records: store,
+    generation: () => 1,
+    callTakerOf: (seatId) => people[seatId],
+    nextId: () => 't1',
   });
   let state: CallState = openCall(
     {
-      ...{ callId: 'c', sipCallId: 's', home: 'a', direction: 'inbound', mediaCallId: 'm', sdp: '' },
-      ...{ dialled: '120', party: { kind: 'trunk', trunkId: 'main', number: '13800000000' } },
+      callId: 'c',
+      sipCallId: 's',
+      home: 'a',
+      direction: 'inbound',
+      mediaCallId: 'm',
+      sdp: '',
+      dialled: '120',
+      party: { kind: 'trunk', trunkId: 'main', number: '13800000000' },
     },
     clock.wallMs(),
   );
@@ -94,9 +103,19 @@ spec('the record of a place of a callback', (it) => {
   it('ends although the store has it from before a power cut, after which generations begin anew', async () => {
     const { store, records } = bench();
     const place: CallbackNote = {
-      ...{ entryId: 'e', callId: 'c', department: 'fever', priority: 0, skills: [], trigger: undefined },
-      ...{ number: '13800138000', trunkId: 'main', home: 'a', arrivedWallMs: 5, attempts: 0 },
-      ...{ reason: 'asked', state: 'waiting' },
+      entryId: 'e',
+      callId: 'c',
+      department: 'fever',
+      priority: 0,
+      skills: [],
+      trigger: undefined,
+      number: '13800138000',
+      trunkId: 'main',
+      home: 'a',
+      arrivedWallMs: 5,
+      attempts: 0,
+      reason: 'asked',
+      state: 'waiting',
     };
     store.callback({ ...place, generation: 6 });
     records.onCallback({ ...place, state: 'done', generation: 7 });

@@ -10,13 +10,11 @@ import { settings } from './queue/queue-bench.js';
 const log = openLog({ name: 'test', level: 'silent' });
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
 const place: Place = {
-  ...{
-    departmentId: 'appointments',
-    priority: 0,
-    skills: [],
-    arrivedWallMs: new FakeClock().wallMs(),
-    trigger: undefined,
-  },
+  departmentId: 'appointments',
+  priority: 0,
+  skills: [],
+  arrivedWallMs: new FakeClock().wallMs(),
+  trigger: undefined,
 };
 
 /** A desk with a queue and one seat; SIP and the relay write down what they are asked. */
@@ -39,7 +37,11 @@ class Bench {
   constructor() {
     const { clock } = this;
     this.queue = new Dispatcher({
-      ...{ node: 'a', settings: settings(), clock, log, onTell: () => undefined },
+      node: 'a',
+      settings: settings(),
+      clock,
+      log,
+      onTell: () => undefined,
       facts: { put: () => undefined, remove: () => undefined },
       onEffect: (effect) => {
         if ('callId' in effect) this.desk.onDispatch(effect);
@@ -48,7 +50,10 @@ class Bench {
     const relay = (): Promise<string> =>
       this.isRelayIll ? Promise.reject(new Error('ill')) : Promise.resolve('sdp');
     this.desk = new CallbackDesk({
-      ...{ node: 'a', queue: this.queue, clock, log },
+      node: 'a',
+      queue: this.queue,
+      clock,
+      log,
       media: {
         offerAlone: relay,
         answerAlone: () => relay().then(() => undefined),
@@ -62,9 +67,13 @@ class Bench {
         end: (legId) => void this.said.push(`end ${legId}`),
       },
       findRoute: (_target, { caller }) => ({
-        ...{ devices: [['sip:8001@a']], headers: {}, credentials: undefined, localAddress: undefined },
+        devices: [['sip:8001@a']],
+        headers: {},
+        credentials: undefined,
+        localAddress: undefined,
         from: { number: numberOf(caller.party), name: undefined },
-        ...{ ringMs: 1000, media: 'rtp' },
+        ringMs: 1000,
+        media: 'rtp',
       }),
       closedUntil: () => this.closedUntilWallMs,
       mayCall: (_number, isUrgent) => isUrgent || !this.isBarred,
@@ -79,8 +88,15 @@ class Bench {
 
   seat(state: 'ready' | 'wrapUp' = 'ready'): void {
     const seat = {
-      ...{ seatId: 's1', callTakerId: 't1', state, reason: undefined, departmentIds: ['appointments'] },
-      ...{ skills: {}, takesEmergencies: true, isReachable: true, dispatchNode: 'a' },
+      seatId: 's1',
+      callTakerId: 't1',
+      state,
+      reason: undefined,
+      departmentIds: ['appointments'],
+      skills: {},
+      takesEmergencies: true,
+      isReachable: true,
+      dispatchNode: 'a',
     } as const;
     this.queue.apply({ kind: 'seatChanged', seat });
   }

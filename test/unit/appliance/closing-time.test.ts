@@ -25,7 +25,8 @@ spec('who waits when his department closes', (it) => {
     });
     let minutes = 18 * 60 - 1;
     const closing = new ClosingTime({
-      ...{ routing: () => routing, now: () => ({ date: '2026-11-26', weekday: 4, minutes }) },
+      routing: () => routing,
+      now: () => ({ date: '2026-11-26', weekday: 4, minutes }),
       queue: () => bench.state,
       running: () => new Map(['c1', 'e1'].map((callId) => [callId, call(callId)])),
       clock,

@@ -55,7 +55,9 @@ class Bench {
 
   constructor() {
     this.counters = new CopiedCounters({
-      ...{ own: this.own, partner: this.partner, clock: this.clock },
+      own: this.own,
+      partner: this.partner,
+      clock: this.clock,
       calls: () => this.calls,
       isPartnerThere: () => this.isPartnerThere,
       media: {

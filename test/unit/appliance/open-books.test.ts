@@ -21,7 +21,12 @@ const OPENED = 'paediatrics';
 
 function openAt(folder: string, documents: FakeConfigurationDocuments): Promise<Books> {
   return openBooks({
-    ...{ given, site, folder, documents, onChange: () => undefined, clock: new FakeClock() },
+    given,
+    site,
+    folder,
+    documents,
+    onChange: () => undefined,
+    clock: new FakeClock(),
     check: (question) => Promise.resolve(question).then(checkQuestion),
     past: { findCalls: () => Promise.resolve([]), findTriggers: () => Promise.resolve([]) },
     log: openLog({ name: 'test', level: 'silent' }),

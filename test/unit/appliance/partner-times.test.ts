@@ -38,7 +38,8 @@ spec("times of a partner's clock", (it) => {
     const ours = factsInOurTime(facts, () => 1000);
     const [seat, place] = [(await ours.all('seat')).get('s-1'), (await ours.all('queueEntry')).get('c1')];
     assert.equal(seat, {
-      ...{ bindings: [{ ...binding, untilWallMs: 4000 }], v: 1 },
+      bindings: [{ ...binding, untilWallMs: 4000 }],
+      v: 1,
       state: { wrapUpMs: 30, sinceWallMs: null },
     });
     assert.equal(place, { ...entry, passedOver: { 's-1': 5000 }, emergency: { sinceWallMs: 3000 }, v: 1 });

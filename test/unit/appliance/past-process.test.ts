@@ -12,7 +12,11 @@ import { FakeOutbox } from '../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../support/spec.js';
 
 const CALL = {
-  ...{ sipCallId: 's', mediaCallId: 'm', direction: 'inbound' as const, sdp: 'v=0', dialled: '01065129000' },
+  sipCallId: 's',
+  mediaCallId: 'm',
+  direction: 'inbound' as const,
+  sdp: 'v=0',
+  dialled: '01065129000',
   party: { kind: 'trunk', trunkId: 'main', number: '1' },
 } as const;
 
@@ -29,7 +33,10 @@ spec('calls of the process before, at node a, which had its address in generatio
     if (isTaken) facts.put('takeover', 'a', { generation: 3 });
     facts.put('call', 'c', openCall({ ...CALL, callId: 'c', home: 'a' }, 0));
     const { calls, outdated, homes } = await restoreFacts({
-      ...{ node: 'a', facts, clock: new FakeClock(), log: openLog({ name: 'test', level: 'silent' }) },
+      node: 'a',
+      facts,
+      clock: new FakeClock(),
+      log: openLog({ name: 'test', level: 'silent' }),
       control: {
         seats: {
           together: (change: () => void) => {
@@ -77,11 +84,16 @@ spec('what the process before has left', (it) => {
   ): Promise<void> {
     const clock = new FakeClock();
     void closeLeftOver({
-      ...{ facts, records, clock, adopted: Promise.resolve() },
+      facts,
+      records,
+      clock,
+      adopted: Promise.resolve(),
       takeover: { untilLeft: () => Promise.resolve() },
       past: Promise.resolve({ ...CLOSED, homes: new Set<string>(), outdated }),
       control: {
-        ...{ calls: [], queue: { node: 'a', entries }, partner: { isSynced: true } },
+        calls: [],
+        queue: { node: 'a', entries },
+        partner: { isSynced: true },
         settleSeats: () => undefined,
       } as unknown as CallControl,
     });
@@ -105,7 +117,10 @@ spec('what the process before has left', (it) => {
   it('of records is open here no more when the partner has the call, also for the process after this one', async () => {
     const open = (outbox: FakeOutbox): OutboxCallRecords =>
       new OutboxCallRecords({
-        ...{ outbox, node: 'a', clock: new FakeClock(), log: openLog({ name: 'test', level: 'silent' }) },
+        outbox,
+        node: 'a',
+        clock: new FakeClock(),
+        log: openLog({ name: 'test', level: 'silent' }),
       });
     const journal = new FakeOutbox();
     const call = { callId: 'c', generation: 3, direction: 'inbound' as const, caller: '1', dialled: '2' };

@@ -24,7 +24,9 @@ class Node {
   constructor(documents: FakeConfigurationDocuments, kept?: unknown) {
     this.kept = kept;
     this.book = new PeopleBook({
-      ...{ given, documents, clock: new FakeClock() },
+      given,
+      documents,
+      clock: new FakeClock(),
       log: openLog({ name: 'test', destination: { write: () => true } }),
       file: { read: async () => this.kept, write: async (value) => void (this.kept = value) },
       check: async (people) => checkPeopleChange(people, given, { routing, site }),

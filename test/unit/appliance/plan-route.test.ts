@@ -18,7 +18,12 @@ const catchAll: RoutingDocument = { ...example, otherwise: OTHERWISE };
 
 function question(dialled: string, routing: RoutingDocument): RouteQuestion {
   return {
-    ...{ telephony, routing, dialled, callerNumber: '', callsOutside: true, nowWallMs: 1 },
+    telephony,
+    routing,
+    dialled,
+    callerNumber: '',
+    callsOutside: true,
+    nowWallMs: 1,
     at: { date: '2026-11-26', weekday: 4, minutes: 12 * 60 },
     findByExtension: (extension) => telephony.seats.find((seat) => seat.extension === extension),
   };
@@ -104,7 +109,8 @@ spec('a call that has waited so long that it goes elsewhere', (it) => {
   const close = (standIn?: string): RoutingDocument => ({
     ...example,
     departments: example.departments.map(({ id, names }) => ({
-      ...{ id, names },
+      id,
+      names,
       ...(id === 'complaints' ? { hours: closed } : {}),
       ...(id === 'complaints' && standIn !== undefined ? { closedTo: standIn } : {}),
     })),

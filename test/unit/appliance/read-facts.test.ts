@@ -4,8 +4,12 @@ import { assert, spec } from '../../support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const leg = (count: number, more: object = {}): object => ({
-  ...{ legId: `c-${String(count)}`, party: { kind: 'seat', seatId: `s${String(count)}` } },
-  ...{ sdp: 'v=0', isAnswered: true, isHolding: false, ...more },
+  legId: `c-${String(count)}`,
+  party: { kind: 'seat', seatId: `s${String(count)}` },
+  sdp: 'v=0',
+  isAnswered: true,
+  isHolding: false,
+  ...more,
 });
 /** As little as a release could ever have written of a call. */
 const CALL = { callId: 'c', home: 'a', name: 'talking', caller: leg(0), other: leg(1) };

@@ -9,7 +9,12 @@ import { assert, spec } from '../../support/spec.js';
 const { routing, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
 const PLACE = { departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
 const CALLBACK = {
-  ...{ entryId: 'e', place: PLACE, number: '13800000000', trunkId: 'main', ofCallId: 'c0', attempts: 1 },
+  entryId: 'e',
+  place: PLACE,
+  number: '13800000000',
+  trunkId: 'main',
+  ofCallId: 'c0',
+  attempts: 1,
 };
 
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800000000' } as const;
@@ -21,7 +26,9 @@ function display(
 ): { readonly number: string | undefined; readonly name: string | undefined } {
   const prompts = { ...telephony.prompts, languageOrder: [language] };
   const finder = new RouteFinder({
-    ...{ telephony: { ...telephony, prompts }, routing: () => routing, addresses: new Map() },
+    telephony: { ...telephony, prompts },
+    routing: () => routing,
+    addresses: new Map(),
     seats: {
       findSeat: (id) => telephony.seats.find((seat) => seat.id === id),
       devicesOf: () => [['sip:8005@a']],
@@ -32,8 +39,14 @@ function display(
   });
   const state = openCall(
     {
-      ...{ callId: 'c', sipCallId: 's', home: 'a', direction: 'inbound', mediaCallId: 'm', sdp: '' },
-      ...{ dialled: '1', party },
+      callId: 'c',
+      sipCallId: 's',
+      home: 'a',
+      direction: 'inbound',
+      mediaCallId: 'm',
+      sdp: '',
+      dialled: '1',
+      party,
     },
     0,
   );

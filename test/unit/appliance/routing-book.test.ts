@@ -41,7 +41,10 @@ class Bench {
     this.documents = documents;
     this.kept = kept;
     this.book = new RoutingBook({
-      ...{ given, documents, clock: this.clock, log: openLog({ name: 'test', level: 'silent' }) },
+      given,
+      documents,
+      clock: this.clock,
+      log: openLog({ name: 'test', level: 'silent' }),
       file: {
         read: () => (this.kept instanceof Error ? Promise.reject(this.kept) : Promise.resolve(this.kept)),
         write: (value) => {
@@ -230,7 +233,9 @@ spec('the routing of a node', (it) => {
     const nowMs = bench.clock.wallMs();
     const call = { direction: 'inbound', dialled: '01065129000', caller: '13800138000' };
     bench.calls = Array.from({ length: 1200 }, (_, index) => ({
-      ...{ ...call, callId: `c${String(index)}`, openedWallMs: nowMs - index * 1_800_000 },
+      ...call,
+      callId: `c${String(index)}`,
+      openedWallMs: nowMs - index * 1_800_000,
     }));
     await bench.book.startDryRun(version, 'wang');
     await bench.clock.advance(0);
@@ -252,15 +257,20 @@ spec('the routing of a node', (it) => {
     const { version } = await bench.book.propose({ ...given, words }, 'wang');
     const wallMs = bench.clock.wallMs();
     bench.triggers = Array.from({ length: 250 }, (_, index) => ({
-      ...{ triggerId: `t${String(index)}`, callId: `c${String(index)}`, node: 'a', input: 'text' },
-      ...{
-        word: index < 3 ? '胸痛' : '发热',
-        source: 'wang',
-        confidence: 1,
-        reason: 'rule',
-        outcome: 'done',
-      },
-      ...{ wallMs, openedWallMs: wallMs, undoneWallMs: null, dialled: '01065129000', caller: '' },
+      triggerId: `t${String(index)}`,
+      callId: `c${String(index)}`,
+      node: 'a',
+      input: 'text',
+      word: index < 3 ? '胸痛' : '发热',
+      source: 'wang',
+      confidence: 1,
+      reason: 'rule',
+      outcome: 'done',
+      wallMs,
+      openedWallMs: wallMs,
+      undoneWallMs: null,
+      dialled: '01065129000',
+      caller: '',
     }));
     await bench.book.startDryRun(version, 'wang');
     await bench.clock.advance(1000);

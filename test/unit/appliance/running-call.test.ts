@@ -92,20 +92,21 @@ class Bench {
       toldTo: () => this.ours,
     };
     const facts = {
-      ...{ callId: 'c', sipCallId: 'i', home: 'a', mediaCallId: 'm' },
+      callId: 'c',
+      sipCallId: 'i',
+      home: 'a',
+      mediaCallId: 'm',
       sdp,
       dialled: '1',
       party: { kind: 'trunk', trunkId: 'main', number: '1' },
       direction: 'inbound',
     } as const;
     this.call = new RunningCall(openCall(facts, this.clock.wallMs()), {
-      ...{
-        media,
-        signalling,
-        house: this.#house(),
-        prompts: new PromptFiles('/prompts', () => ['zh']),
-        clock: this.clock,
-      },
+      media,
+      signalling,
+      house: this.#house(),
+      prompts: new PromptFiles('/prompts', () => ['zh']),
+      clock: this.clock,
       ringFirstMs: 3000,
       log: openLog({ name: 'test', level: 'silent' }),
     });
@@ -159,8 +160,13 @@ class Bench {
     return {
       ...quietHouse,
       findRoute: () => ({
-        ...{ devices: [['sip:8001@a']], from: { number: '1', name: undefined }, headers: {} },
-        ...{ credentials: undefined, localAddress: undefined, ringMs: 1000, media: 'rtp' },
+        devices: [['sip:8001@a']],
+        from: { number: '1', name: undefined },
+        headers: {},
+        credentials: undefined,
+        localAddress: undefined,
+        ringMs: 1000,
+        media: 'rtp',
       }),
       enqueue: () => {
         if (this.fault !== undefined) throw new TypeError(this.fault);

@@ -31,7 +31,10 @@ function openBook(
   const kept = new Map<string, KeptSeat>();
   const told: PartnerMessage[] = [];
   const book = new SeatBook({
-    ...{ ...place, telephony, clock, log },
+    ...place,
+    telephony,
+    clock,
+    log,
     isPartnerThere: () => true,
     isOurCall: () => false,
     listener: {
@@ -126,7 +129,12 @@ spec('a phone that registers', (it) => {
     const contact = { expiresSeconds: 120, instance: undefined, regId: undefined };
     for (const cseq of [1, 2])
       book.register(seat!, {
-        ...{ user: '8001', aor: '8001', isRemoveAll: false, sipCallId: 'r', cseq, source },
+        user: '8001',
+        aor: '8001',
+        isRemoveAll: false,
+        sipCallId: 'r',
+        cseq,
+        source,
         contacts: [{ uri: 'sip:8001@10.0.0.9', ...contact }],
       });
     assert.is(lines.filter((line) => line.includes('203.0.113.7')).length, 1);

@@ -20,7 +20,8 @@ class Bench {
 
   constructor() {
     this.test = new SelfTest({
-      ...{ node: 'a', clock: this.clock },
+      node: 'a',
+      clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isEngineThere: () => this.isEngineThere,
       hasCopies: () => this.hasCopies,

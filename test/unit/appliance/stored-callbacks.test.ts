@@ -10,9 +10,20 @@ const ASK_MS = 2000;
 
 function place(entryId: string, home = 'a'): CallbackRecord {
   return {
-    ...{ entryId, callId: `of-${entryId}`, generation: 1, department: 'fever', priority: 0, skills: [] },
-    ...{ trigger: undefined, number: '13800138000', trunkId: 'main', home, arrivedWallMs: 5, attempts: 0 },
-    ...{ reason: 'asked', state: 'waiting' },
+    entryId,
+    callId: `of-${entryId}`,
+    generation: 1,
+    department: 'fever',
+    priority: 0,
+    skills: [],
+    trigger: undefined,
+    number: '13800138000',
+    trunkId: 'main',
+    home,
+    arrivedWallMs: 5,
+    attempts: 0,
+    reason: 'asked',
+    state: 'waiting',
   };
 }
 
@@ -34,7 +45,8 @@ async function openBench(places: readonly CallbackRecord[], clockWrongByMs = 0) 
     settled: () => Promise.resolve(),
     isKnown: (entryId) => bench.known.has(entryId) || bench.recalled.includes(entryId),
     recall: ({ entryId }) => bench.recalled.push(entryId),
-    ...{ clock, log },
+    clock,
+    log,
   });
   const soon = async (ms = 0): Promise<readonly string[]> => {
     await clock.advance(ms);

@@ -11,7 +11,11 @@ import { assert, spec } from '../../support/spec.js';
 
 const START_WALL_MS = Date.UTC(2026, 11, 17);
 const CALL = {
-  ...{ sipCallId: 's', mediaCallId: 'm', direction: 'inbound' as const, sdp: 'v=0', dialled: '01065129000' },
+  sipCallId: 's',
+  mediaCallId: 'm',
+  direction: 'inbound' as const,
+  sdp: 'v=0',
+  dialled: '01065129000',
 } as const;
 
 /** A node a whose parts write down what they are asked. */
@@ -32,7 +36,8 @@ class Bench {
     together: (change: () => void) => {
       change();
     },
-    ...{ setHolder: () => undefined, inherit: () => undefined },
+    setHolder: () => undefined,
+    inherit: () => undefined,
     areAllOurs: false,
   };
 
@@ -88,15 +93,13 @@ class Bench {
       transfers: { takeStrays: () => Promise.resolve([]) },
     } as unknown as TakeoverOptions['control'];
     this.takeover = new Takeover({
-      ...{
-        node: 'a',
-        partner: 'b',
-        control,
-        facts,
-        partnerFacts,
-        clock: this.clock,
-        before: Promise.resolve(),
-      },
+      node: 'a',
+      partner: 'b',
+      control,
+      facts,
+      partnerFacts,
+      clock: this.clock,
+      before: Promise.resolve(),
       journal: { audit: ({ action, subject }) => void this.audit.push(`${action} ${subject}`) },
       signalling: { adoptLegs: () => this.sip.then(() => new Set()) },
       media: { findLost: () => Promise.resolve(), takeOver: () => this.relay },
@@ -357,7 +360,13 @@ spec('calls that move with their address', (it) => {
     assert.ok(note !== undefined);
     const { atWallMs, tookMs, ...numbers } = note;
     assert.equal(numbers, {
-      ...{ home: 'b', from: 'b', to: 'a', generation: 2, isPlanned: false, kept: 1, lost: 1 },
+      home: 'b',
+      from: 'b',
+      to: 'a',
+      generation: 2,
+      isPlanned: false,
+      kept: 1,
+      lost: 1,
     });
     assert.ok(atWallMs <= bench.clock.wallMs() && tookMs >= 0);
     const next = new Bench(bench.facts, partner);
@@ -395,8 +404,15 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
   const orphans = new Set<string>();
   const done = (): Promise<void> => Promise.resolve();
   const takeover = new Takeover({
-    ...{ node: 'a', partner: 'b', control: node.control, facts: node.facts, partnerFacts: dead.facts, clock },
-    ...{ before: done(), journal: { audit: () => undefined }, onTaken: () => undefined },
+    node: 'a',
+    partner: 'b',
+    control: node.control,
+    facts: node.facts,
+    partnerFacts: dead.facts,
+    clock,
+    before: done(),
+    journal: { audit: () => undefined },
+    onTaken: () => undefined,
     media: { findLost: done, takeOver: done },
     counters: { compare: done },
     signalling: {
@@ -412,7 +428,8 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
         if (areTalking && legId !== undefined) orphans.add(legId);
         return Promise.resolve();
       },
-      ...{ letGo: done, forgetLeft: done },
+      letGo: done,
+      forgetLeft: done,
     },
     log: openLog({ name: 'test', level: 'silent' }),
   });

@@ -34,7 +34,9 @@ class Bench {
       close: () => undefined,
     };
     this.tests = new TestCalls({
-      ...{ telephony, clock: this.clock, log: openLog({ name: 'test', level: 'silent' }) },
+      telephony,
+      clock: this.clock,
+      log: openLog({ name: 'test', level: 'silent' }),
       routing: () => this.rules,
       media: {
         offerFrom: () => Promise.resolve('offer'),

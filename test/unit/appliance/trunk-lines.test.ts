@@ -29,7 +29,9 @@ class Bench {
   isPartnerThere = true;
   down: readonly string[] = [];
   readonly lines = new TrunkLines({
-    ...{ trunks, reserve: 1, clock: this.clock },
+    trunks,
+    reserve: 1,
+    clock: this.clock,
     watch: {
       inOrder: (ids) =>
         [...ids].sort((a, b) => Number(this.down.includes(a)) - Number(this.down.includes(b))),

@@ -23,13 +23,11 @@ class Bench {
 
   constructor(transport: (typeof telephony.trunks)[number]['transport'] = 'udp') {
     this.registrar = new TrunkRegistrar({
-      ...{
-        trunks: trunks.map((trunk) => ({ ...trunk, transport })),
-        ports: { sip: 5060, sipTls: 5061 },
-        clock: this.clock,
-        newCallId: () => 'id',
-        credentialsOf: () => undefined,
-      },
+      trunks: trunks.map((trunk) => ({ ...trunk, transport })),
+      ports: { sip: 5060, sipTls: 5061 },
+      clock: this.clock,
+      newCallId: () => 'id',
+      credentialsOf: () => undefined,
       isIsland: () => Promise.resolve(this.isIsland),
       addresses: new Map([
         ['a', '10.77.0.11'],

@@ -22,7 +22,8 @@ spec('the watch of the trunks', (it) => {
           return Promise.resolve({ status: uri.endsWith(':5060') ? main : 404, isUntrusted });
         },
       },
-      ...{ clock, log: openLog({ name: 'test', level: 'silent' }) },
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     t.defer(() => {
       watch.stop();
@@ -56,7 +57,8 @@ spec('the watch of the trunks', (it) => {
     const watch = new TrunkWatch({
       trunks: telephony.trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 })),
       signalling: { probe: () => Promise.reject(new Error('it was asked')) },
-      ...{ clock, log: openLog({ name: 'test', level: 'silent' }) },
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
     });
     watch.start();
     await clock.advance(60_000);

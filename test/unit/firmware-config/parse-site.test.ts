@@ -33,8 +33,10 @@ interface Refusal {
 }
 
 const LDAP = {
-  ...{ servers: ['ldaps://dc1.hospital.example'], peopleDn: 'ou=people,dc=hospital' },
-  ...{ readerDn: 'cn=reader,dc=hospital', readerPasswordFile: '/etc/wardline/secrets/ldap' },
+  servers: ['ldaps://dc1.hospital.example'],
+  peopleDn: 'ou=people,dc=hospital',
+  readerDn: 'cn=reader,dc=hospital',
+  readerPasswordFile: '/etc/wardline/secrets/ldap',
 };
 const [NURSES, HEADS] = ['cn=nurses,dc=hospital', 'cn=heads,dc=hospital'];
 

@@ -95,8 +95,14 @@ spec('the configuration of the SIP engine', (it) => {
     const [route, ...others] = read('a').fallback?.routes ?? [];
     assert.equal(others, []);
     assert.equal(route?.users, [
-      ...['+861065129120', '00861065129120', '861065129120', '01065129120', '1065129120'],
-      ...['+8601065129120', '8601065129120', '65129120'],
+      '+861065129120',
+      '00861065129120',
+      '861065129120',
+      '01065129120',
+      '1065129120',
+      '+8601065129120',
+      '8601065129120',
+      '65129120',
       '120',
     ]);
     const identity = '<sip:+861065129000@10.77.0.11>';
@@ -111,7 +117,9 @@ spec('the configuration of the SIP engine', (it) => {
   it('writes numbers for each of these carriers as that carrier wants them', () => {
     const { telephony } = calls;
     const trunks = telephony.trunks.map((trunk) => ({
-      ...{ ...trunk, numberFormat: 'national' as const, emergencyOutsideNumber: '+861088880120' },
+      ...trunk,
+      numberFormat: 'national' as const,
+      emergencyOutsideNumber: '+861088880120',
     }));
     const { fallback } = read('d', {}, { ...calls, telephony: { ...telephony, trunks } });
     assert.equal(fallback?.routes[0]?.targets[0], {

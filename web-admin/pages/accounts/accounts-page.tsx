@@ -47,7 +47,10 @@ function save(account: AccountView | undefined, values: Values): Promise<Account
   return ask('PATCH /api/accounts/:accountId', {
     params: { accountId: account.accountId },
     body: {
-      ...{ ...fields, ...withPassword, revision: account.revision, isDisabled },
+      ...fields,
+      ...withPassword,
+      revision: account.revision,
+      isDisabled,
       ...(resetSecondFactor ? { resetSecondFactor } : {}),
     },
   });
@@ -113,7 +116,8 @@ function AccountForm(props: {
         rules={[
           ({ getFieldValue }) => ({
             required: account === undefined && !isProgram(getFieldValue('roles') as readonly string[]),
-            ...{ min: 12, message: t('first.passwordHelp') },
+            min: 12,
+            message: t('first.passwordHelp'),
           }),
         ]}
       >

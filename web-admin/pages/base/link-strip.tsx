@@ -24,7 +24,8 @@ export function LinkStrip(): ReactNode {
   return (
     <div className="strip strip-warn" role="status">
       {t(isHouseSilent ? 'link.movedToDr' : 'link.moved', {
-        ...{ before: servedBefore?.toUpperCase() ?? '', now: picture.node.toUpperCase() },
+        before: servedBefore?.toUpperCase() ?? '',
+        now: picture.node.toUpperCase(),
       })}
     </div>
   );

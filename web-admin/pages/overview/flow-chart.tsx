@@ -59,8 +59,13 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
     const ink = isDark ? '#c9d3de' : '#33404d';
     const grid = isDark ? '#243142' : '#e3e8ee';
     const line = (name: string, colour: string, values: readonly (readonly number[])[]) => ({
-      ...{ name, type: 'line' as const, showSymbol: false, data: values.map((pair) => [...pair]) },
-      ...{ lineStyle: { width: 2, color: colour }, itemStyle: { color: colour }, step: 'end' as const },
+      name,
+      type: 'line' as const,
+      showSymbol: false,
+      data: values.map((pair) => [...pair]),
+      lineStyle: { width: 2, color: colour },
+      itemStyle: { color: colour },
+      step: 'end' as const,
     });
     chart.current?.setOption({
       aria: { enabled: true },

@@ -95,7 +95,8 @@ export function CallTakerForm(props: {
       ask('POST /api/people/call-takers/:callTakerId', {
         params: { callTakerId: id },
         body: {
-          ...{ ...values, isNew },
+          ...values,
+          isNew,
           ...(pin === '' ? {} : { pin }),
           ...(account === '' ? {} : { account }),
           ...(isNew ? {} : { revision: callTaker.revision }),
@@ -177,7 +178,8 @@ export function SeatForm({
     <FormFrame<SeatValues>
       title={`${t('people.phone')} ${extension}`}
       initial={{
-        ...{ departments: [...(known?.departments ?? [])], skills: [...(known?.skills ?? [])] },
+        departments: [...(known?.departments ?? [])],
+        skills: [...(known?.skills ?? [])],
         takesEmergencies: known?.takesEmergencies ?? takesEmergencies,
       }}
       send={(duties) =>

@@ -66,7 +66,8 @@ function OneSided(): ReactNode {
       type="warning"
       className="gap-below"
       title={t(isOfEmergencies ? 'people.oneSidedEmergencies' : 'people.oneSided', {
-        ...{ department: departmentName(directory, departmentId, language), node: node.toUpperCase() },
+        department: departmentName(directory, departmentId, language),
+        node: node.toUpperCase(),
       })}
     />
   ));

@@ -53,7 +53,9 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
         {moves.map(({ input, word, from, to, calls }) => (
           <li key={`${input} ${word} ${from} ${to}`}>
             {t('routing.triggerMove', {
-              ...{ calls, cause: `${wordOf(t, 'triggerKind', input)} ${word}`, from: outcomeText(from) },
+              calls,
+              cause: `${wordOf(t, 'triggerKind', input)} ${word}`,
+              from: outcomeText(from),
               to: from === to ? t('routing.otherRank') : outcomeText(to),
             })}
           </li>
@@ -90,7 +92,8 @@ export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
         {moves.map(({ from, to, calls: count }) => (
           <li key={`${from} ${to}`}>
             {t('routing.move', {
-              ...{ calls: count, from: outcomeText(from) },
+              calls: count,
+              from: outcomeText(from),
               to: from === to ? t('routing.otherRank') : outcomeText(to),
             })}
           </li>

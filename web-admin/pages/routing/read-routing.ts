@@ -56,10 +56,12 @@ function triggersOf(value: unknown): DryRun['triggers'] {
   if (value === undefined) return undefined;
   const report = fieldsOf(value);
   return {
-    ...{ triggers: numberOf(report['triggers']), same: numberOf(report['same']) },
+    triggers: numberOf(report['triggers']),
+    same: numberOf(report['same']),
     moves: listOf(report['moves']).map((one) => ({
       ...moveOf(one),
-      ...{ input: textOf(one['input']), word: textOf(one['word']) },
+      input: textOf(one['input']),
+      word: textOf(one['word']),
     })),
     emergenciesLost: lengthOf(report['emergenciesLost']),
   };
@@ -71,8 +73,11 @@ export function readDryRun(answer: unknown): DryRun | undefined {
   if (state === undefined) return undefined;
   const report = fieldsOf(status['report']);
   return {
-    ...{ version: numberOf(status['version']), by: textOf(status['by']), state },
-    ...{ share: numberOf(status['share']), problem: textOf(status['problem']) },
+    version: numberOf(status['version']),
+    by: textOf(status['by']),
+    state,
+    share: numberOf(status['share']),
+    problem: textOf(status['problem']),
     calls: numberOf(report['calls']),
     same: numberOf(report['same']),
     moves: listOf(report['moves']).map(moveOf),

@@ -69,7 +69,8 @@ export default function RoutingPage(): ReactNode {
                     act(
                       () =>
                         ask('POST /api/routing/versions/:version/activate', {
-                          ...{ params: { version }, query: { insteadOf } },
+                          params: { version },
+                          query: { insteadOf },
                         }),
                       t('routing.activated'),
                     );

@@ -122,8 +122,10 @@ function useRules(active: Active, again: () => void) {
   }, [active.version, draft?.keptAs, drop]);
   const change = (routing: Routing, decide = (problems: Draft['problems']) => problems): void => {
     setDraft((before) => ({
-      ...{ routing, basedOn: before?.basedOn ?? active.version },
-      ...{ problems: decide(before?.problems ?? []), keptAs: undefined },
+      routing,
+      basedOn: before?.basedOn ?? active.version,
+      problems: decide(before?.problems ?? []),
+      keptAs: undefined,
     }));
   };
   const propose = (): void => {
@@ -172,7 +174,7 @@ function SectionTable(props: {
         };
   return (
     <>
-      <RuleTable {...{ section, routing, problems }} edit={open} />
+      <RuleTable section={section} routing={routing} problems={problems} edit={open} />
       {open === undefined ? null : (
         <Button
           icon={<PlusOutlined />}
@@ -202,9 +204,20 @@ export function Rules(props: {
   const tables = SECTIONS.map((section) => ({
     key: section,
     label: `${t(`rules.${section}`)} ${String(routing[section].length)}`,
-    children: <SectionTable {...{ section, routing, problems }} edit={mayChange ? setEdited : undefined} />,
+    children: (
+      <SectionTable
+        section={section}
+        routing={routing}
+        problems={problems}
+        edit={mayChange ? setEdited : undefined}
+      />
+    ),
   }));
-  const whole = { key: 'document', label: 'JSON', children: <WholeDocument {...{ routing, change }} /> };
+  const whole = {
+    key: 'document',
+    label: 'JSON',
+    children: <WholeDocument routing={routing} change={change} />,
+  };
   const close = (): void => {
     setEdited(undefined);
   };
@@ -222,11 +235,15 @@ export function Rules(props: {
   };
   return (
     <Card size="small">
-      {draft === undefined ? null : <DraftBar {...{ draft, active, sending, propose, drop }} />}
+      {draft === undefined ? null : (
+        <DraftBar draft={draft} active={active} sending={sending} propose={propose} drop={drop} />
+      )}
       <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
       {edited === undefined ? null : (
         <RuleForm
-          {...{ ...edited, routing, close }}
+          {...edited}
+          routing={routing}
+          close={close}
           problems={findRowProblems(problems, edited.section).filter(({ at }) => at === edited.at)}
           put={(row) => {
             put(edited, row);

@@ -346,7 +346,12 @@ export default function SeatPage(): ReactNode {
       ) : (
         <>
           <State seat={seat} isBusy={isBusy} send={send} />
-          <Now call={picture.calls.find((one) => isAtSeat(one, seat.seatId))} {...{ seat, isBusy, send }} />
+          <Now
+            call={picture.calls.find((one) => isAtSeat(one, seat.seatId))}
+            seat={seat}
+            isBusy={isBusy}
+            send={send}
+          />
         </>
       )}
     </>

@@ -323,7 +323,8 @@ export function HospitalSettings(): ReactNode {
                   act(
                     () =>
                       ask('POST /api/settings/versions/:version/activate', {
-                        ...{ params: { version }, query: { insteadOf } },
+                        params: { version },
+                        query: { insteadOf },
                       }),
                     t('routing.activated'),
                   );

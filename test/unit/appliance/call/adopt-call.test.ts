@@ -11,7 +11,11 @@ import { assert, spec } from '../../../support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const place = (trigger?: string): Place => ({
-  ...{ departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: NOW_MS - 5000, trigger },
+  departmentId: 'reception',
+  priority: 0,
+  skills: [],
+  arrivedWallMs: NOW_MS - 5000,
+  trigger,
 });
 const seat = (seatId: string): Target => ({ kind: 'seat', seatId });
 
@@ -72,7 +76,10 @@ spec('a call whose process is gone', (it) => {
 
   it('that was dialled rings again under a new leg', () => {
     const internal = past(...talking, {
-      ...{ kind: 'transferAsked', legId: 'c-1', isReferred: true, to: seat('s2') },
+      kind: 'transferAsked',
+      legId: 'c-1',
+      isReferred: true,
+      to: seat('s2'),
     });
     assert.is(adopt(internal, 'c-0', 'c-1'), 'adopted, seatBusy s1, unblockMedia, startMusic c-0, ring c-3');
   });

@@ -9,7 +9,10 @@ import { assert, spec } from '../../../support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const contact = (uri: string, more: Partial<RegisterContact> = {}): RegisterContact => ({
-  ...{ uri, expiresSeconds: 120, instance: undefined, regId: undefined },
+  uri,
+  expiresSeconds: 120,
+  instance: undefined,
+  regId: undefined,
   ...more,
 });
 

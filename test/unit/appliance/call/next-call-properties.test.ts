@@ -14,7 +14,11 @@ import { assert, spec } from '../../../support/spec.js';
 const START_MS = 1_700_000_000_000;
 const STEPS = 60;
 const place: Place = {
-  ...{ departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: START_MS, trigger: undefined },
+  departmentId: 'reception',
+  priority: 0,
+  skills: [],
+  arrivedWallMs: START_MS,
+  trigger: undefined,
 };
 
 /** What really exists outside of the machine: dialogs, offers, seats in calls. */
@@ -118,7 +122,9 @@ class World {
       const isReferred = by.party.kind === 'seat';
       event({ kind: 'legRenegotiated', legId: by.legId, sdp: 'new', isHold: this.#rng.integer(0, 1) === 1 });
       const to = this.#rng.pick<Target | { kind: 'queue'; place: Place }>([
-        ...[{ kind: 'seat', seatId: 's90' } as const, this.#outside(), { kind: 'queue', place } as const],
+        { kind: 'seat', seatId: 's90' } as const,
+        this.#outside(),
+        { kind: 'queue', place } as const,
       ]);
       event({ kind: 'transferAsked', legId: by.legId, isReferred, to });
       can.push(() => {

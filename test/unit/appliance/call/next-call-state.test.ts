@@ -12,7 +12,11 @@ import { assert, spec } from '../../../support/spec.js';
 
 const START_MS = 1_700_000_000_000;
 const place = (more: Partial<Place> = {}): Place => ({
-  ...{ departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: START_MS, trigger: undefined },
+  departmentId: 'reception',
+  priority: 0,
+  skills: [],
+  arrivedWallMs: START_MS,
+  trigger: undefined,
   ...more,
 });
 const outside: Target = { kind: 'trunk', trunkIds: ['main', 'backup'], number: '120' };
@@ -275,7 +279,9 @@ spec('a telephone call', (it) => {
 
   it('is sent to another queue, and who sent it is free at once', () => {
     const paper = talking().do({
-      ...{ kind: 'transferAsked', legId: 'c-1', isReferred: true },
+      kind: 'transferAsked',
+      legId: 'c-1',
+      isReferred: true,
       to: { kind: 'queue', place: place({ departmentId: 'fever-clinic' }) },
     });
     assert.is(paper.take(), 'startMusic c-0, enqueue, notifyTransfer c-1 200, endLeg c-1, seatFree s1 true');
@@ -283,7 +289,9 @@ spec('a telephone call', (it) => {
 
   const raised = (): Paper =>
     talking().do({
-      ...{ kind: 'transferAsked', legId: 'c-1', isReferred: false },
+      kind: 'transferAsked',
+      legId: 'c-1',
+      isReferred: false,
       to: { kind: 'queue', place: place({ trigger: 'hot key' }) },
     });
 
@@ -448,8 +456,11 @@ spec('a telephone call', (it) => {
 });
 
 const leg: Leg = {
-  ...{ legId: 'x-1', party: { kind: 'seat', seatId: 's9' }, sdp: '' },
-  ...{ isAnswered: true, isHolding: false },
+  legId: 'x-1',
+  party: { kind: 'seat', seatId: 's9' },
+  sdp: '',
+  isAnswered: true,
+  isHolding: false,
 };
 
 /** One event of each kind, as it may come at any time. */
@@ -503,33 +514,63 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
   seeking: {
     '*': 'seeking',
-    ...{ offerGranted: 'ignored', joined: 'ignored', joinFailed: 'ignored', legRenegotiated: 'ignored' },
-    ...{ callerBack: 'ignored', transferAsked: 'ignored', legTaken: 'ignored', legGiven: 'ignored' },
-    ...{ legAnswered: 'connecting', callerAnswerFailed: 'ended', waitedTooLong: 'ended' },
-    ...{ departmentClosed: 'ended', callbackAsked: 'ended', closeAsked: 'ended' },
+    offerGranted: 'ignored',
+    joined: 'ignored',
+    joinFailed: 'ignored',
+    legRenegotiated: 'ignored',
+    callerBack: 'ignored',
+    transferAsked: 'ignored',
+    legTaken: 'ignored',
+    legGiven: 'ignored',
+    legAnswered: 'connecting',
+    callerAnswerFailed: 'ended',
+    waitedTooLong: 'ended',
+    departmentClosed: 'ended',
+    callbackAsked: 'ended',
+    closeAsked: 'ended',
   },
   connecting: {
     '*': 'connecting',
-    ...{ queued: 'ignored', dialled: 'ignored', outsideAsked: 'ignored', legRinging: 'ignored' },
-    ...{ callerBack: 'ignored', legAnswered: 'ignored', waitedTooLong: 'ignored' },
+    queued: 'ignored',
+    dialled: 'ignored',
+    outsideAsked: 'ignored',
+    legRinging: 'ignored',
+    callerBack: 'ignored',
+    legAnswered: 'ignored',
+    waitedTooLong: 'ignored',
     callbackAsked: 'ignored',
-    ...{ legFailed: 'ignored', legRenegotiated: 'ignored', transferAsked: 'ignored' },
-    ...{ legTaken: 'ignored', legGiven: 'ignored', joined: 'talking', joinFailed: 'seeking' },
-    ...{ offerWithdrawn: 'seeking', offerOver: 'seeking', legEnded: 'seeking' },
-    ...{
-      callerAnswerFailed: 'ended',
+    legFailed: 'ignored',
+    legRenegotiated: 'ignored',
+    transferAsked: 'ignored',
+    legTaken: 'ignored',
+    legGiven: 'ignored',
+    joined: 'talking',
+    joinFailed: 'seeking',
+    offerWithdrawn: 'seeking',
+    offerOver: 'seeking',
+    legEnded: 'seeking',
+    callerAnswerFailed: 'ended',
 
-      departmentClosed: 'ended',
-      closeAsked: 'ended',
-    },
+    departmentClosed: 'ended',
+    closeAsked: 'ended',
   },
   talking: {
     '*': 'ignored',
-    ...{ callerAnswered: 'talking', legRenegotiated: 'talking', mediaLost: 'talking' },
-    ...{ mediaRenewed: 'talking', countLost: 'talking', triggerNoted: 'talking', emergencyRaised: 'talking' },
-    ...{ seatOffered: 'talking', transferAsked: 'seeking', legTaken: 'connecting', legGiven: 'ended' },
-    ...{ legEnded: 'ended', callerAnswerFailed: 'ended' },
-    ...{ departmentClosed: 'ended', closeAsked: 'ended' },
+    callerAnswered: 'talking',
+    legRenegotiated: 'talking',
+    mediaLost: 'talking',
+    mediaRenewed: 'talking',
+    countLost: 'talking',
+    triggerNoted: 'talking',
+    emergencyRaised: 'talking',
+    seatOffered: 'talking',
+    transferAsked: 'seeking',
+    legTaken: 'connecting',
+    legGiven: 'ended',
+    legEnded: 'ended',
+    callerAnswerFailed: 'ended',
+    departmentClosed: 'ended',
+    closeAsked: 'ended',
   },
   ended: { '*': 'ignored', legAnswered: 'ended', callerAnswered: 'ended' },
 };

@@ -17,9 +17,13 @@ function record(...parties: readonly (readonly Stream[])[]): string {
   const tables = parties.map((streams, index) => [
     `ssrc_table-${String(index)}`,
     streams.map(({ ssrc, into = 0, out = 0, rtcp = 0, isSent = into > 0 }) => ({
-      ...{ ssrc, in_srtp_index: String(into), in_srtcp_index: '0' },
-      ...{ in_payload_type: isSent ? '8' : '255', out_srtp_index: String(out) },
-      ...{ out_srtcp_index: String(rtcp), out_payload_type: out === 0 ? '255' : '8' },
+      ssrc,
+      in_srtp_index: String(into),
+      in_srtcp_index: '0',
+      in_payload_type: isSent ? '8' : '255',
+      out_srtp_index: String(out),
+      out_srtcp_index: String(rtcp),
+      out_payload_type: out === 0 ? '255' : '8',
     })),
   ]);
   const tags = parties.map((_, index) => [`tag-${String(index)}`, { created: '1', tag: PARTIES[index] }]);
@@ -54,12 +58,22 @@ spec('how far encrypted streams are', (it) => {
     const stream = { in_srtcp_index: '0' };
     assert.equal(table, [
       {
-        ...{ ...stream, ssrc: '1', in_srtp_index: '65859', out_srtp_index: '0', out_srtcp_index: '1000' },
-        ...{ in_payload_type: '8', out_payload_type: '255' },
+        ...stream,
+        ssrc: '1',
+        in_srtp_index: '65859',
+        out_srtp_index: '0',
+        out_srtcp_index: '1000',
+        in_payload_type: '8',
+        out_payload_type: '255',
       },
       {
-        ...{ ...stream, ssrc: '2', in_srtp_index: '0', out_srtp_index: '70000', out_srtcp_index: '1007' },
-        ...{ in_payload_type: '255', out_payload_type: '8' },
+        ...stream,
+        ssrc: '2',
+        in_srtp_index: '0',
+        out_srtp_index: '70000',
+        out_srtcp_index: '1007',
+        in_payload_type: '255',
+        out_payload_type: '8',
       },
     ]);
     assert.is(missingCounters(whole, ['seat']), undefined, 'once is enough');

@@ -13,8 +13,14 @@ const AT = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 
 function typed(callId: string, word: string, changes: Partial<PastTrigger> = {}): PastTrigger {
   return {
-    ...{ call: { callId, dialled: '65129000', caller: '', at: AT }, input: 'text', word, source: 'wang' },
-    ...{ confidence: 1, outcome: 'done', isUndone: false, ...changes },
+    call: { callId, dialled: '65129000', caller: '', at: AT },
+    input: 'text',
+    word,
+    source: 'wang',
+    confidence: 1,
+    outcome: 'done',
+    isUndone: false,
+    ...changes,
   };
 }
 

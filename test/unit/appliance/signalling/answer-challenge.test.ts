@@ -3,8 +3,11 @@ import { assert, spec } from '../../../support/spec.js';
 
 function message(status: number, headers: Readonly<Record<string, string>>) {
   return {
-    ...{ status, body: undefined, getParsedHeader: () => undefined },
-    ...{ uri: 'sip:house@carrier', _originalParams: { options: { uri: 'sip:placeholder' } } },
+    status,
+    body: undefined,
+    getParsedHeader: () => undefined,
+    uri: 'sip:house@carrier',
+    _originalParams: { options: { uri: 'sip:placeholder' } },
     get: (name: string) => headers[name] ?? '',
     has: (name: string) => name in headers,
   };

@@ -24,8 +24,12 @@ import { assert, assertRejects, spec, type TestContext } from '../../../support/
 import { waitFor } from '../../../support/wait.js';
 
 const META: WireMeta = {
-  ...{ source: 'network', bytes: 1, protocol: 'udp' },
-  ...{ address: '127.0.0.1', port: 5060, atMs: 0 },
+  source: 'network',
+  bytes: 1,
+  protocol: 'udp',
+  address: '127.0.0.1',
+  port: 5060,
+  atMs: 0,
 };
 const GREETING = { hostports: ['udp/127.0.0.1:5060'], localHostports: [], version: 'v0.9.0' };
 
@@ -40,8 +44,12 @@ function messageOf(startLine: string, method: string, sipCallId: string): string
     'Via: SIP/2.0/UDP 127.0.0.1;branch=z9hG4bK1',
     'From: <sip:1@127.0.0.1>;tag=f',
     `To: <sip:2@127.0.0.1>${startLine.startsWith('SIP') ? ';tag=t' : ''}`,
-    ...[`Call-ID: ${sipCallId}`, `CSeq: 1 ${method}`, 'Contact: <sip:1@127.0.0.1>', 'Content-Length: 0'],
-    ...['', ''],
+    `Call-ID: ${sipCallId}`,
+    `CSeq: 1 ${method}`,
+    'Contact: <sip:1@127.0.0.1>',
+    'Content-Length: 0',
+    '',
+    '',
   ].join('\r\n');
 }
 
@@ -301,13 +309,14 @@ spec('SIP of call control', (it) => {
     await die();
     assert.equal(await signalling.probe('sip:carrier'), { status: 503, isUntrusted: false });
     const registration = {
-      ...{
-        registrar: 'sip:carrier',
-        aor: 'sip:us@carrier',
-        contact: 'sip:us@here',
-        localAddress: '127.0.0.1',
-      },
-      ...{ expiresSeconds: 60, credentials: undefined, sipCallId: 'r', cseq: 1 },
+      registrar: 'sip:carrier',
+      aor: 'sip:us@carrier',
+      contact: 'sip:us@here',
+      localAddress: '127.0.0.1',
+      expiresSeconds: 60,
+      credentials: undefined,
+      sipCallId: 'r',
+      cseq: 1,
     };
     assert.equal(await signalling.register(registration), { status: 503, expiresSeconds: 0 });
     await restart();
@@ -355,8 +364,14 @@ spec('an engine that dies while somebody hears ringing', (it) => {
   it('rings the colleague again when it is back, in the same call', async (t) => {
     const { engine, signalling, events, die, restart } = await open(t);
     signalling.call({
-      ...{ legId: 'c1-1', devices: [['sip:2@127.0.0.1']], sdp: 'sdp', localAddress: undefined, headers: {} },
-      ...{ from: { number: '1', name: undefined }, credentials: undefined, ringMs: 60_000 },
+      legId: 'c1-1',
+      devices: [['sip:2@127.0.0.1']],
+      sdp: 'sdp',
+      localAddress: undefined,
+      headers: {},
+      from: { number: '1', name: undefined },
+      credentials: undefined,
+      ringMs: 60_000,
     });
     await waitFor('he is rung', () => engine.sent.includes('INVITE'));
     await die();

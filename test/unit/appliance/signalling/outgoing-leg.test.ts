@@ -30,8 +30,14 @@ class Bench {
 
   constructor(call: Partial<OutgoingCall>) {
     const whole: OutgoingCall = {
-      ...{ legId: 'c-1', devices: [], sdp: '', localAddress: undefined, headers: {}, credentials: undefined },
-      ...{ from: { number: '1', name: undefined }, ringMs: 60_000 },
+      legId: 'c-1',
+      devices: [],
+      sdp: '',
+      localAddress: undefined,
+      headers: {},
+      credentials: undefined,
+      from: { number: '1', name: undefined },
+      ringMs: 60_000,
       ...call,
     };
     const srf = {

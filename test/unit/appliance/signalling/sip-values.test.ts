@@ -106,7 +106,9 @@ spec('what is read of a SIP request', (it) => {
 
   it('is the dialog that a Refer-To replaces', () => {
     assert.equal(replacedBy('<sip:8002@h?Replaces=c%40x%3Bto-tag%3Dt%3Bfrom-tag%3Df>'), {
-      ...{ sipCallId: 'c@x', toTag: 't', fromTag: 'f' },
+      sipCallId: 'c@x',
+      toTag: 't',
+      fromTag: 'f',
     });
     assert.is(replacedBy('<sip:8002@h>'), undefined);
     assert.equal(replacedBy('<sip:8002@h?Replaces=%zz>')?.toTag, '');

@@ -2,10 +2,17 @@ import { commonDigits, type NumberPlan } from '../../../../cluster/base/telephon
 import { assert, spec } from '../../../support/spec.js';
 
 const BEIJING: NumberPlan = {
-  ...{ countryCode: '86', areaCode: '10', nationalPrefix: '0', internationalPrefix: '00', shortDigitsMax: 5 },
+  countryCode: '86',
+  areaCode: '10',
+  nationalPrefix: '0',
+  internationalPrefix: '00',
+  shortDigitsMax: 5,
 };
 const NEW_YORK: NumberPlan = {
-  ...{ countryCode: '1', areaCode: '212', nationalPrefix: '1', internationalPrefix: '011' },
+  countryCode: '1',
+  areaCode: '212',
+  nationalPrefix: '1',
+  internationalPrefix: '011',
   shortDigitsMax: 4,
 };
 

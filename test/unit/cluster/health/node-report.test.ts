@@ -38,7 +38,10 @@ spec('node report', (it) => {
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'status.json');
     const report = {
-      ...{ sentence: 'one', daemons: [up], serviceAddresses: [held], voters: [] },
+      sentence: 'one',
+      daemons: [up],
+      serviceAddresses: [held],
+      voters: [],
       islandSinceWallMs: null,
       isFenced: false,
     };
@@ -106,7 +109,9 @@ spec('node report', (it) => {
     assert.is((await probeDaemon(keepalivedProbe(files), clock)).state, 'up');
     await writeFile(files.verdict, 'refused: x');
     assert.equal(await probeDaemon(keepalivedProbe(files), clock), {
-      ...{ name: 'keepalived', state: 'down', detail: 'refused: x' },
+      name: 'keepalived',
+      state: 'down',
+      detail: 'refused: x',
     });
   });
 

@@ -24,7 +24,9 @@ spec("the health of a node's live state", (it) => {
     const ask = (link: string, downSeconds: string): Promise<unknown> =>
       redisPartnerProbe(
         saying(
-          ...['master_host:10.77.0.2', `master_link_status:${link}`, 'master_sync_in_progress:0'],
+          'master_host:10.77.0.2',
+          `master_link_status:${link}`,
+          'master_sync_in_progress:0',
           `master_link_down_since_seconds:${downSeconds}`,
         ),
         new FakeClock({ wallMs: 60_000 }),

@@ -11,7 +11,8 @@ spec('ownership-fact', (it) => {
       yields: 2,
       offer: 'm1',
       prepared: 'm2',
-      ...{ wallMs: 1_700_000_000_000, partnerAheadMs: -37_000 },
+      wallMs: 1_700_000_000_000,
+      partnerAheadMs: -37_000,
     };
     assert.equal(parseOwnershipFact(JSON.stringify(fact)), fact);
   });

@@ -316,8 +316,14 @@ spec('ownership-state', (it) => {
       decideWeight(inState('Taker'), partner) > decideWeight(inState('Settled'), partner),
     ]);
     assert.equal(Object.fromEntries(weights), {
-      ...{ silent: false, behind: true, confirms: true, stillHolds: true },
-      ...{ tie: false, claims: false, offers: false, prepared: true },
+      silent: false,
+      behind: true,
+      confirms: true,
+      stillHolds: true,
+      tie: false,
+      claims: false,
+      offers: false,
+      prepared: true,
     });
     assert.ok(decideWeight(inState('Taker'), undefined) > decideWeight(inState('Other'), undefined));
   });

@@ -34,7 +34,9 @@ class Node {
 
   async start(t: TestContext): Promise<StandingWatch> {
     const watch = new StandingWatch({
-      ...{ file: this.file, hasDrSite: true, clock: this.clock },
+      file: this.file,
+      hasDrSite: true,
+      clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isPartnerFull: () => this.isPartnerFull,
       hasReported: () => Promise.resolve(this.hasReported),

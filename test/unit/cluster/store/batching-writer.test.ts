@@ -40,9 +40,17 @@ async function openBench(t: TestContext, options: Partial<BatchingWriterOptions>
   const outbox = await Outbox.open({ files, clock, log });
   const store = new FakeStore();
   const bench: Bench = {
-    ...{ clock, files, outbox, store },
+    clock,
+    files,
+    outbox,
+    store,
     writer: new BatchingWriter({
-      ...{ outbox, store, clock, log, rng: t.rng, plan: planNote },
+      outbox,
+      store,
+      clock,
+      log,
+      rng: t.rng,
+      plan: planNote,
       refused: new RefusedFile(files),
       migrate: async () => {
         await store.query();
@@ -80,8 +88,13 @@ spec('the writer into the store', (it) => {
     assert.equal(written(), ['a', 'b', 'c']);
     assert.is(store.requests.length, 1);
     assert.equal(writer.backlog(), {
-      ...{ entries: 0, bytes: 0, oldestAgeMs: 0, isStoreReachable: true, lastError: undefined },
-      ...{ refused: 0, refusedUndurable: 0 },
+      entries: 0,
+      bytes: 0,
+      oldestAgeMs: 0,
+      isStoreReachable: true,
+      lastError: undefined,
+      refused: 0,
+      refusedUndurable: 0,
     });
   });
 

@@ -35,7 +35,8 @@ spec('the stores of several nodes as one', (it) => {
     const own = new FakeStore();
     let isClosed = true;
     const store = new FailoverStore({
-      ...{ stores: [own], clock: new FakeClock() },
+      stores: [own],
+      clock: new FakeClock(),
       isClosed: () => Promise.resolve(isClosed),
     });
     await assertRejects(store.execute([['A']], 100), /switched on alone/);

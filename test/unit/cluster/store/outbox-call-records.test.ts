@@ -10,7 +10,11 @@ const log = openLog({ name: 'test', level: 'silent' });
 const START_MS = 1_700_000_000_000;
 
 const CALL: OpenedCall = {
-  ...{ callId: 'c1', generation: 3, direction: 'inbound', caller: '13800000000', dialled: '120' },
+  callId: 'c1',
+  generation: 3,
+  direction: 'inbound',
+  caller: '13800000000',
+  dialled: '120',
   openedWallMs: START_MS,
 };
 
@@ -168,8 +172,16 @@ spec('call records by way of the outbox', (it) => {
     records.trigger({ ...trigger, confidence: 0.8, reason: 'rule 3', outcome: 'done' });
     records.undoTrigger('t');
     const entry = {
-      ...{ entryId: 'e', callId: 'c1', generation: 1, department: 'fever', priority: 0, number: '1' },
-      ...{ skills: [], trigger: undefined, trunkId: 'carrier', home: 'a' },
+      entryId: 'e',
+      callId: 'c1',
+      generation: 1,
+      department: 'fever',
+      priority: 0,
+      number: '1',
+      skills: [],
+      trigger: undefined,
+      trunkId: 'carrier',
+      home: 'a',
       reason: 'asked' as const,
     };
     records.callback({ ...entry, arrivedWallMs: START_MS, state: 'waiting', attempts: 0 });

@@ -7,18 +7,26 @@ import {
 import { assert, spec } from '../../../support/spec.js';
 
 const ROW: CallRow = {
-  ...{
-    call_id: 'c1',
-    node: 'a',
-    generation: 3,
-    revision: 70,
-    direction: 'inbound',
-    caller: '1',
-    dialled: '2',
-  },
-  ...{ department: null, priority: 0, is_emergency: 1, opened_wall_ms: 5, answered_wall_ms: null },
-  ...{ ended_wall_ms: null, waited_ms: null, talked_ms: null, seat: null, call_taker: null },
-  ...{ end_reason: null, mos: null, recording: null },
+  call_id: 'c1',
+  node: 'a',
+  generation: 3,
+  revision: 70,
+  direction: 'inbound',
+  caller: '1',
+  dialled: '2',
+  department: null,
+  priority: 0,
+  is_emergency: 1,
+  opened_wall_ms: 5,
+  answered_wall_ms: null,
+  ended_wall_ms: null,
+  waited_ms: null,
+  talked_ms: null,
+  seat: null,
+  call_taker: null,
+  end_reason: null,
+  mos: null,
+  recording: null,
 };
 
 spec('the statements about a call', (it) => {
@@ -56,7 +64,12 @@ spec('the statements about a call', (it) => {
 
   it('are two when they go together: the newest row of each call, and all steps', () => {
     const stepOf = (call_id: string, step_no: number) => ({
-      ...{ call_id, step_no, wall_ms: 8, kind: 'offered', node: 'a', detail: {} },
+      call_id,
+      step_no,
+      wall_ms: 8,
+      kind: 'offered',
+      node: 'a',
+      detail: {},
     });
     const entries = [
       { row: ROW, step: stepOf('c1', 1) },
@@ -98,13 +111,26 @@ spec('the statements about a call', (it) => {
 
   it('write what became of all calls of an address into the audit, once', () => {
     const note = {
-      ...{ home: 'a', from: 'a', to: 'b', generation: 2, atWallMs: 7.5, isPlanned: false },
-      ...{ kept: 12, lost: 1, tookMs: 340 },
+      home: 'a',
+      from: 'a',
+      to: 'b',
+      generation: 2,
+      atWallMs: 7.5,
+      isPlanned: false,
+      kept: 12,
+      lost: 1,
+      tookMs: 340,
     };
     const [statement] = planCallStatements({ kind: 'audit', data: auditTakeover(note) });
     assert.match(statement?.[0] ?? '', /^INSERT INTO panel_audit .* ON CONFLICT DO NOTHING$/s);
     assert.equal(statement?.slice(1), [
-      ...['takeover-a-b-2-7', 'b', 7, '', 'callsTakenOver', 'a', 'done'],
+      'takeover-a-b-2-7',
+      'b',
+      7,
+      '',
+      'callsTakenOver',
+      'a',
+      'done',
       '{"from":"a","to":"b","kept":"12","lost":"1","tookMs":"340"}',
     ]);
     assert.is(auditTakeover({ ...note, isPlanned: true }).action, 'callsMoved');

@@ -79,8 +79,10 @@ spec('settings of desk phones', (it) => {
     const documents = [
       // As it stands in /etc/wardline.
       put('site.json', sealDocument('site', site)),
-      ...['--telephony', put('telephony.json', JSON.stringify(exampleTelephony()))],
-      ...['--routing', put('routing.json', JSON.stringify(exampleRouting))],
+      '--telephony',
+      put('telephony.json', JSON.stringify(exampleTelephony())),
+      '--routing',
+      put('routing.json', JSON.stringify(exampleRouting)),
     ];
     const program = join(projectRoot, 'dist/firmware-config/phones/phones-main.js');
     const words = [program, ...documents, '--kind', 'yealink', '--to', join(folder, 'out'), '--phones'];

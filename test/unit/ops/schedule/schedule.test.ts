@@ -31,7 +31,9 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
   it('does what is due where it is its turn, goes on after a failure, and stops', async (t) => {
     const done: string[] = [];
     const task = (name: string, isOurs: boolean, fails = false): Task => ({
-      ...{ name, expression: '* * * * * *', isOurs: () => isOurs },
+      name,
+      expression: '* * * * * *',
+      isOurs: () => isOurs,
       run: () => {
         done.push(name);
         return fails ? Promise.reject(new Error('ill')) : Promise.resolve();
@@ -59,7 +61,9 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
     });
     let runs = 0;
     const task: Task = {
-      ...{ name: 'each second', expression: '* * * * * *', isOurs: () => true },
+      name: 'each second',
+      expression: '* * * * * *',
+      isOurs: () => true,
       run: async () => void (runs += 1),
     };
     const running = startSchedule([task], clock, log);
@@ -103,7 +107,9 @@ spec('the task of the call records', (it) => {
     const nowWallMs = clock.wallMs();
     const [closed, deleted]: [number[], number[]] = [[], []];
     const running = callRecordsTask({
-      ...{ keepYears: 2, clock, isOurs: () => deleted.length < turns },
+      keepYears: 2,
+      clock,
+      isOurs: () => deleted.length < turns,
       records: {
         closeForgotten: async (beforeWallMs) => void closed.push((nowWallMs - beforeWallMs) / DAY_MS),
         forgetRevocations: () => Promise.resolve(),
@@ -133,7 +139,9 @@ spec('the task of the test calls', (it) => {
   const task = (tests: readonly DueTest[], isOn = true, isOurs = true): Task => {
     asked.length = 0;
     return testCallsTask({
-      ...{ isOurs: () => isOurs, wallMs: () => 1_000_000, log },
+      isOurs: () => isOurs,
+      wallMs: () => 1_000_000,
+      log,
       ask: (method, params) => {
         if (method === 'testCalls') return Promise.resolve({ isOn, tests });
         asked.push(`${String(params?.['number'])} ${String(params?.['trunk'])}`);

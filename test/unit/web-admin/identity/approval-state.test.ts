@@ -8,9 +8,19 @@ import {
 import { assert, spec } from '../../../support/spec.js';
 
 const PENDING: ApprovalRecord = {
-  ...{ approvalId: 'x', revision: 1, kind: 'general', sentence: 's', reason: 'r', details: {} },
-  ...{ requestedBy: 'li', requestedWallMs: 1000, expiresWallMs: 5000, state: 'pending' },
-  ...{ decidedBy: null, decidedWallMs: null, decisionNote: null },
+  approvalId: 'x',
+  revision: 1,
+  kind: 'general',
+  sentence: 's',
+  reason: 'r',
+  details: {},
+  requestedBy: 'li',
+  requestedWallMs: 1000,
+  expiresWallMs: 5000,
+  state: 'pending',
+  decidedBy: null,
+  decidedWallMs: null,
+  decisionNote: null,
 };
 const EVENTS = {
   approveByOther: { kind: 'approve', by: 'wang', note: 'yes' },

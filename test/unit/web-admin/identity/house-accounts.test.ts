@@ -31,13 +31,17 @@ interface Answer {
 
 async function post(panel: OpenedPanel, url: string, payload?: object, cookie?: string): Promise<Answer> {
   const answer = await panel.server.inject({
-    ...{ method: 'POST', url, headers: panel.headers(cookie) },
+    method: 'POST',
+    url,
+    headers: panel.headers(cookie),
     ...(payload === undefined ? {} : { payload }),
   });
   const body = answer.json<{ state?: string; error?: { code: string } }>();
   const kept = answer.cookies.filter(({ value }) => value !== '');
   return {
-    ...{ status: answer.statusCode, code: body.error?.code, state: body.state },
+    status: answer.statusCode,
+    code: body.error?.code,
+    state: body.state,
     cookie: kept.map(({ name, value }) => `${name}=${value}`).join('; '),
   };
 }

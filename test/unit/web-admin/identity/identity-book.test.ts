@@ -12,9 +12,19 @@ import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js
 import { assert, spec } from '../../../support/spec.js';
 
 const approval = (approvalId: string, revision: number): ApprovalRecord => ({
-  ...{ approvalId, revision, kind: 'general', sentence: 's', reason: 'r', details: {} },
-  ...{ requestedBy: 'li', requestedWallMs: 1, expiresWallMs: 2, state: 'pending' },
-  ...{ decidedBy: null, decidedWallMs: null, decisionNote: null },
+  approvalId,
+  revision,
+  kind: 'general',
+  sentence: 's',
+  reason: 'r',
+  details: {},
+  requestedBy: 'li',
+  requestedWallMs: 1,
+  expiresWallMs: 2,
+  state: 'pending',
+  decidedBy: null,
+  decidedWallMs: null,
+  decisionNote: null,
 });
 
 spec('what two nodes know of people', (it) => {
@@ -38,12 +48,22 @@ spec('what has been ended', (it) => {
     const clock = new FakeClock();
     const store = new FakeIdentityStore();
     const book = new IdentityBook({
-      ...{ store, clock, log: openLog({ name: 'test', destination: { write: () => undefined } }) },
+      store,
+      clock,
+      log: openLog({ name: 'test', destination: { write: () => undefined } }),
       file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
     });
     await store.add({
-      ...{ accountId: 'board', name: 'board', displayName: '', roles: ['wallBoard'], departments: [] },
-      ...{ passkeys: [], isDisabled: false, revision: 1, changedBy: '', changedWallMs: 0 },
+      accountId: 'board',
+      name: 'board',
+      displayName: '',
+      roles: ['wallBoard'],
+      departments: [],
+      passkeys: [],
+      isDisabled: false,
+      revision: 1,
+      changedBy: '',
+      changedWallMs: 0,
     });
     const endedWallMs = clock.wallMs();
     for (const subject of ['board', 'a session']) store.revoke({ subject, beforeWallMs: endedWallMs });
@@ -69,7 +89,8 @@ spec('a store that does not say who may log in', (it) => {
     const book = new IdentityBook({
       store: new RqliteIdentity({ store, clock, deadlineMs: 1 }),
       file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
-      ...{ clock, log },
+      clock,
+      log,
     });
     for (let passedMs = 0; passedMs <= forMs; passedMs += 2000) {
       await book.refresh();

@@ -67,7 +67,10 @@ spec('the way into the panel', (it) => {
       const answers: (string | undefined)[] = [];
       for (let tries = 0; tries < 6; tries += 1) {
         const answer = await panel.server.inject({
-          ...{ method: 'POST', url: '/api/session/first', headers: panel.headers(), remoteAddress },
+          method: 'POST',
+          url: '/api/session/first',
+          headers: panel.headers(),
+          remoteAddress,
           payload: { ...FIRST, code },
         });
         answers.push(answer.json<Answer['body']>().error?.code);
@@ -230,8 +233,10 @@ spec('a session', (it) => {
     const [board] = panel.identity.options.book.accounts;
     await panel.clock.advance(5);
     const answer = await panel.server.inject({
-      ...{ method: 'PATCH', url: `/api/accounts/${board?.accountId ?? ''}` },
-      ...{ headers: panel.headers(cookies[1]), payload: { revision: 1, roles: ['operations'] } },
+      method: 'PATCH',
+      url: `/api/accounts/${board?.accountId ?? ''}`,
+      headers: panel.headers(cookies[1]),
+      payload: { revision: 1, roles: ['operations'] },
     });
     assert.is(answer.statusCode, 200);
     assert.equal(await Promise.all(cookies.map((cookie) => stateOf(panel, cookie))), ['none', 'open']);
@@ -292,7 +297,9 @@ spec('a session', (it) => {
     const panel = await openPanel();
     const [own, colleague] = [await panel.logIn(['operations']), await panel.logIn(['operations'])];
     const { headers, cookies } = await panel.server.inject({
-      ...{ method: 'DELETE', url: '/api/session/others', headers: panel.headers(own) },
+      method: 'DELETE',
+      url: '/api/session/others',
+      headers: panel.headers(own),
     });
     assert.match(String(headers['set-cookie']), /^__Host-wardline=/);
     const kept = `__Host-wardline=${cookies[0]?.value ?? ''}`;

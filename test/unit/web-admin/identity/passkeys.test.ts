@@ -7,8 +7,16 @@ const PLACE = { host: 'wardline.hospital.example', origin: 'https://wardline.hos
 const ELSEWHERE = { host: 'evil.example', origin: 'https://evil.example' };
 
 const ACCOUNT: AccountRecord = {
-  ...{ accountId: 'one', name: 'li.na', displayName: '李娜', roles: ['operations'], departments: [] },
-  ...{ passkeys: [], isDisabled: false, revision: 1, changedBy: 'test', changedWallMs: 0 },
+  accountId: 'one',
+  name: 'li.na',
+  displayName: '李娜',
+  roles: ['operations'],
+  departments: [],
+  passkeys: [],
+  isDisabled: false,
+  revision: 1,
+  changedBy: 'test',
+  changedWallMs: 0,
 };
 
 async function register(device: SoftwareAuthenticator): Promise<AccountRecord> {

@@ -5,8 +5,15 @@ import { assert, spec } from '../../../support/spec.js';
 /** @param changes by the number of the department */
 function queuesOf(count: number, changes: Readonly<Record<number, Partial<PictureQueue>>> = {}) {
   return Array.from({ length: count }, (_, number): PictureQueue => ({
-    ...{ departmentId: `d${String(number)}`, waiting: 0, emergencies: 0, callbacks: 0, oldestWallMs: null },
-    ...{ seatsReady: 1, seatsTalking: 0, seatsIn: 1, ...changes[number] },
+    departmentId: `d${String(number)}`,
+    waiting: 0,
+    emergencies: 0,
+    callbacks: 0,
+    oldestWallMs: null,
+    seatsReady: 1,
+    seatsTalking: 0,
+    seatsIn: 1,
+    ...changes[number],
   }));
 }
 

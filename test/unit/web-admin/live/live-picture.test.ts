@@ -21,7 +21,10 @@ const SITE = parseSite(exampleSite());
 
 const control = (fields: Partial<ControlSnapshot> = {}): ControlSnapshot => ({
   status: { calls: 0, opened: 5, waiting: 0, seatsReady: 0, isMediaReachable: true },
-  ...{ calls: [], seats: [], trunks: [], queue: [] },
+  calls: [],
+  seats: [],
+  trunks: [],
+  queue: [],
   ...fields,
 });
 
@@ -35,9 +38,14 @@ function snapshot(
   held = [HELD[nodeId] ?? ''],
 ): NodeSnapshot {
   return {
-    ...{ nodeId, atWallMs: NOW, control: control(), approvals: [], revocations: [] },
+    nodeId,
+    atWallMs: NOW,
+    control: control(),
+    approvals: [],
+    revocations: [],
     report: {
-      ...{ state: 'fresh', reportedAtMs: NOW },
+      state: 'fresh',
+      reportedAtMs: NOW,
       report: {
         daemons: ['rqlited', 'redis-partner'].map((name) => ({ name, state: 'up' })),
         serviceAddresses: Object.values(HELD).map((address) => ({ address, isHeld: held.includes(address) })),
@@ -60,8 +68,15 @@ function picture(
     ]),
   );
   return describeSite({
-    ...{ site: SITE, node: 'a', seen, nowWallMs: NOW, trunkLines: 400, approvals: [] },
-    ...{ departmentIds: ['reception', 'emergency'], emergencyDepartmentIds, seatsBefore },
+    site: SITE,
+    node: 'a',
+    seen,
+    nowWallMs: NOW,
+    trunkLines: 400,
+    approvals: [],
+    departmentIds: ['reception', 'emergency'],
+    emergencyDepartmentIds,
+    seatsBefore,
   });
 }
 
@@ -69,13 +84,20 @@ const ALL = ['a', 'b', 'd'].map((id) => snapshot(id));
 
 const waiting = (callId: string, departmentId: string, arrivedWallMs: number, trigger?: string) => ({
   entry: {
-    ...{ callId, departmentId, priority: 0, arrivedWallMs },
+    callId,
+    departmentId,
+    priority: 0,
+    arrivedWallMs,
     ...(trigger === undefined
       ? {}
       : { emergency: { sinceWallMs: arrivedWallMs, trigger, isOutsideRung: false } }),
   },
   call: {
-    ...{ callId, name: 'seeking', direction: 'inbound', dialled: '010', openedWallMs: arrivedWallMs },
+    callId,
+    name: 'seeking',
+    direction: 'inbound',
+    dialled: '010',
+    openedWallMs: arrivedWallMs,
     caller: { kind: 'trunk' as const, trunkId: 'main', number: '139' },
   },
 });
@@ -87,7 +109,8 @@ const withWaiting = (...all: readonly ReturnType<typeof waiting>[]): LivePicture
 
 const calledBack = (callId: string, reason: 'asked' | 'lost', fields: Partial<ControlEntry> = {}) => ({
   ...waiting(callId, 'reception', NOW - 11_000).entry,
-  ...{ mediaNode: 'a', callback: { number: '139', trunkId: 'main', reason } },
+  mediaNode: 'a',
+  callback: { number: '139', trunkId: 'main', reason },
   ...fields,
 });
 
@@ -132,7 +155,9 @@ spec('the picture of the site', (it) => {
     const input = { site: SITE, node: 'b', seen, nowWallMs: NOW, trunkLines: undefined };
     assert.is(
       describeSite({
-        ...{ ...input, approvals: [], ...NO_DEPARTMENTS },
+        ...input,
+        approvals: [],
+        ...NO_DEPARTMENTS,
       }).addresses[0]?.holder,
       'b',
     );
@@ -205,7 +230,9 @@ spec('the picture of the site', (it) => {
     const down = snapshot('b', { control: null }, []);
     const deaf = control({ status: { ...control().status, isMediaReachable: false } });
     assert.equal(codes(picture([snapshot('a', { control: deaf }), down, snapshot('d')])), [
-      ...['addressUnheld', 'mediaDown', 'callsDown'],
+      'addressUnheld',
+      'mediaDown',
+      'callsDown',
     ]);
   });
 
@@ -250,7 +277,8 @@ spec('the picture of the site', (it) => {
     assert.equal(codes(withStatus({ isOverloaded: true })), ['overloaded']);
     assert.equal(codes(withStatus({ routing: { version: 2, refused: 3 } })), ['routingRefused']);
     const daemons = (redis: string, rqlited: string): NodeSnapshot['report'] => ({
-      ...{ state: 'fresh', reportedAtMs: NOW },
+      state: 'fresh',
+      reportedAtMs: NOW,
       report: {
         daemons: [
           { name: 'redis-partner', state: redis },
@@ -433,7 +461,10 @@ spec('the picture of the site', (it) => {
     const withSeat = (seat: object, nodes: readonly string[] = ['a', 'b', 'd']): readonly string[] => {
       const duties = { departmentIds: ['emergency'], takesEmergencies: true, dispatchNode: 'a' };
       const known = {
-        ...{ seatId: 's', extension: '8001', state: 'notReady', isReachable: true },
+        seatId: 's',
+        extension: '8001',
+        state: 'notReady',
+        isReachable: true,
         ...duties,
       };
       const fields = { control: control({ seats: [{ ...known, ...seat }] }) };
@@ -453,8 +484,14 @@ spec('the picture of the site', (it) => {
 
   it('raises the alarm when phones with somebody logged in are away for longer than a node takes to start', () => {
     const seat = (number: number, isReachable: boolean, departmentId = 'reception', callTakerId = 'x') => ({
-      ...{ seatId: `s${String(number)}`, extension: `80${String(number)}`, state: 'ready', callTakerId },
-      ...{ departmentIds: [departmentId], takesEmergencies: true, dispatchNode: 'a', isReachable },
+      seatId: `s${String(number)}`,
+      extension: `80${String(number)}`,
+      state: 'ready',
+      callTakerId,
+      departmentIds: [departmentId],
+      takesEmergencies: true,
+      dispatchNode: 'a',
+      isReachable,
     });
     const alarmsAfter = (ms: number, ...seats: readonly ReturnType<typeof seat>[]) => {
       const at = ['a', 'b', 'd'].map((id) => snapshot(id, { control: control({ seats }) }));
@@ -500,7 +537,8 @@ spec('the picture of the site', (it) => {
         { address: HELD['b']!, isHeld: false, ...address },
       ];
       const report: NodeSnapshot['report'] = {
-        ...{ state: 'fresh', reportedAtMs: NOW },
+        state: 'fresh',
+        reportedAtMs: NOW,
         report: { daemons, serviceAddresses },
       };
       const partner = { isLinked, sinceWallMs: NOW };
@@ -629,12 +667,21 @@ spec('whose callers somebody sees', (it) => {
 
   it('are also those whom somebody of the own departments has dialled, or somebody at a phone of theirs', () => {
     const dialled = (callId: string, seatId: string) => ({
-      ...{ callId, name: 'talking', direction: 'outbound', dialled: '139', openedWallMs: NOW },
+      callId,
+      name: 'talking',
+      direction: 'outbound',
+      dialled: '139',
+      openedWallMs: NOW,
       caller: { kind: 'seat' as const, seatId },
     });
     const seat = (seatId: string, callTakerId: string) => ({
-      ...{ seatId, extension: seatId, state: 'talking', callTakerId, departmentIds: [] },
-      ...{ takesEmergencies: false, isReachable: true },
+      seatId,
+      extension: seatId,
+      state: 'talking',
+      callTakerId,
+      departmentIds: [],
+      takesEmergencies: false,
+      isReachable: true,
     });
     const calls = [dialled('person', 's1'), dialled('phone', 'seat-8001'), dialled('other', 's3')];
     const seats = [seat('s1', '1001'), seat('seat-8001', '9'), seat('s3', '9')];

@@ -26,7 +26,9 @@ spec('what wears out on a machine', (it) => {
     });
     const { port } = server.address() as AddressInfo;
     const watch = new MachineWatch({
-      ...{ dataFolder: folder, address: '127.0.0.1', clock: new FakeClock() },
+      dataFolder: folder,
+      address: '127.0.0.1',
+      clock: new FakeClock(),
       ports: { panel: port, phones: 1 },
     });
     await watch.look();

@@ -45,7 +45,10 @@ class Node {
         list: async () => [built],
         find: async ({ name }) => (name === 'greeting' ? BUILT_IN : undefined),
       },
-      ...{ folder: this.folder, documents, fetch, clock: this.clock },
+      folder: this.folder,
+      documents,
+      fetch,
+      clock: this.clock,
       log: openLog({ name: 'test', destination: { write: () => true } }),
     });
   }

@@ -3,10 +3,26 @@ import { CallsCsv } from '../../../../web-admin/routes/calls-csv.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const CALL: CallRecord = {
-  ...{ callId: 'c1', node: 'a', generation: 1, direction: 'inbound', caller: '139', dialled: '010' },
-  ...{ department: 'reception', priority: 0, isEmergency: false, openedWallMs: 1_800_000_000_000 },
-  ...{ answeredWallMs: null, endedWallMs: null, waitedMs: 1499, talkedMs: null, seat: null },
-  ...{ callTaker: null, endReason: null, mos: null, recording: null, disposition: null },
+  callId: 'c1',
+  node: 'a',
+  generation: 1,
+  direction: 'inbound',
+  caller: '139',
+  dialled: '010',
+  department: 'reception',
+  priority: 0,
+  isEmergency: false,
+  openedWallMs: 1_800_000_000_000,
+  answeredWallMs: null,
+  endedWallMs: null,
+  waitedMs: 1499,
+  talkedMs: null,
+  seat: null,
+  callTaker: null,
+  endReason: null,
+  mos: null,
+  recording: null,
+  disposition: null,
 };
 
 function renderCsv(calls: readonly CallRecord[], zone: string, isWhole = true): string {

@@ -27,7 +27,10 @@ async function logInFor(panel: OpenedPanel, key: ContractKey): Promise<string> {
   if (endpointOf(key).access !== 'second') return session;
   const payload = { name: 'someone-0', password: 'a long password' };
   const { cookies } = await panel.server.inject({
-    ...{ method: 'POST', url: '/api/session', headers: panel.headers(), payload },
+    method: 'POST',
+    url: '/api/session',
+    headers: panel.headers(),
+    payload,
   });
   const second = cookies.find(({ value }) => value !== '');
   return `${second?.name ?? ''}=${second?.value ?? ''}`;
@@ -42,7 +45,9 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
       const [method = '', path = ''] = key.split(' ');
       const fieldsOf = async (payload: object) => {
         const answer = await panel.server.inject({
-          ...{ method: method as 'POST', url: path.replaceAll(/:\w+/g, '1'), payload },
+          method: method as 'POST',
+          url: path.replaceAll(/:\w+/g, '1'),
+          payload,
           headers: panel.headers(cookie),
         });
         assert.is(answer.statusCode, 400, answer.body);
@@ -76,7 +81,11 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
     };
     const search = { from: '0', to: 9, limit: '5', open: 'true', number: 139, department: null };
     assert.equal(await pathsOf('/api/calls/search', search), [
-      ...['from', 'number', 'department', 'open', 'limit'],
+      'from',
+      'number',
+      'department',
+      'open',
+      'limit',
     ]);
     assert.equal(await pathsOf('/api/nodes/a/drain', { isDraining: 1 }), ['isDraining']);
   });

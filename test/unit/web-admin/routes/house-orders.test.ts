@@ -4,7 +4,11 @@ import { EMPTY_CONTROL, FRESH, openPanel, type OpenedPanel } from '../../../supp
 import { assert, spec } from '../../../support/spec.js';
 
 const snapshot = async (nodeId: string): Promise<NodeSnapshot> => ({
-  ...{ nodeId, atWallMs: 0, report: FRESH, approvals: [], revocations: [] },
+  nodeId,
+  atWallMs: 0,
+  report: FRESH,
+  approvals: [],
+  revocations: [],
   control: EMPTY_CONTROL as unknown as NodeSnapshot['control'],
 });
 

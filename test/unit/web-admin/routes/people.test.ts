@@ -13,12 +13,22 @@ async function send(
 }
 
 const SEAT = {
-  ...{ seatId: 'seat-8001', extension: '8001', callTakerId: '1001', state: 'ready' },
-  ...{ departmentIds: ['reception'], takesEmergencies: true, isReachable: true },
+  seatId: 'seat-8001',
+  extension: '8001',
+  callTakerId: '1001',
+  state: 'ready',
+  departmentIds: ['reception'],
+  takesEmergencies: true,
+  isReachable: true,
 };
 const callAt = (callId: string, departmentId: string, seatId: string) => ({
-  ...{ callId, name: 'talking', direction: 'inbound', dialled: '1', openedWallMs: 0 },
-  ...{ caller: { kind: 'trunk', trunkId: 't', number: '139' }, other: { kind: 'seat', seatId } },
+  callId,
+  name: 'talking',
+  direction: 'inbound',
+  dialled: '1',
+  openedWallMs: 0,
+  caller: { kind: 'trunk', trunkId: 't', number: '139' },
+  other: { kind: 'seat', seatId },
   place: { departmentId, priority: 0, arrivedWallMs: 0 },
 });
 
@@ -71,7 +81,10 @@ spec('the seat of whoever is logged in', (it) => {
   it('is not where a colleague works, but where one has forgotten to log out; the audit has each login', async () => {
     const seatOf = (extension: string, state: string) => ({
       ...SEAT,
-      ...{ seatId: `seat-${extension}`, extension, callTakerId: '1002', state },
+      seatId: `seat-${extension}`,
+      extension,
+      callTakerId: '1002',
+      state,
     });
     const panel = await openHouse([
       seatOf('8002', 'ready'),
@@ -161,7 +174,9 @@ spec('recordings of prompts', (it) => {
     const ask = async (payload: Buffer, type = 'audio/wav'): Promise<number> =>
       (
         await panel.server.inject({
-          ...{ method: 'POST', url: '/api/prompts/zh-CN/greeting', payload },
+          method: 'POST',
+          url: '/api/prompts/zh-CN/greeting',
+          payload,
           headers: { ...headers, 'content-type': type },
         })
       ).statusCode;

@@ -14,7 +14,10 @@ async function openHouse(): Promise<House> {
   const panel = await openPanel();
   const admin = await panel.logIn(['securityAdministrator']);
   const made = await panel.server.inject({
-    ...{ method: 'POST', url: '/api/accounts', headers: panel.headers(admin), payload: PROGRAM },
+    method: 'POST',
+    url: '/api/accounts',
+    headers: panel.headers(admin),
+    payload: PROGRAM,
   });
   return { panel, admin, accountId: made.json<{ accountId: string }>().accountId };
 }
@@ -61,7 +64,10 @@ spec('a program', (it) => {
     const refused = await panel.server.inject({ method: 'POST', url: `${url}/key`, headers });
     assert.match(refused.body, /PANEL_NO_PROGRAM/);
     await panel.server.inject({
-      ...{ method: 'PATCH', url, headers, payload: { revision: 4, roles: ['integration'] } },
+      method: 'PATCH',
+      url,
+      headers,
+      payload: { revision: 4, roles: ['integration'] },
     });
     assert.is(await statusOf(panel, second, '/api/live'), 200);
     await panel.server.inject({ method: 'DELETE', url: `${url}/key`, headers });
@@ -72,7 +78,9 @@ spec('a program', (it) => {
     const house = await openHouse();
     const { panel, admin, accountId } = house;
     await panel.server.inject({
-      ...{ method: 'PATCH', url: `/api/accounts/${accountId}`, headers: panel.headers(admin) },
+      method: 'PATCH',
+      url: `/api/accounts/${accountId}`,
+      headers: panel.headers(admin),
       payload: { revision: 1, password: 'correct horse battery staple' },
     });
     assert.is(await statusOf(panel, await makeKey(house), '/api/live'), 200);
@@ -83,7 +91,9 @@ spec('a program', (it) => {
     const { panel, admin, accountId } = house;
     await makeKey(house);
     await panel.server.inject({
-      ...{ method: 'PATCH', url: `/api/accounts/${accountId}`, headers: panel.headers(admin) },
+      method: 'PATCH',
+      url: `/api/accounts/${accountId}`,
+      headers: panel.headers(admin),
       payload: { revision: 2, roles: ['integration', 'operations'] },
     });
     const { book } = panel.identity.options;
@@ -93,7 +103,9 @@ spec('a program', (it) => {
   it('alone needs no password', async () => {
     const { panel, admin } = await openHouse();
     const made = await panel.server.inject({
-      ...{ method: 'POST', url: '/api/accounts', headers: panel.headers(admin) },
+      method: 'POST',
+      url: '/api/accounts',
+      headers: panel.headers(admin),
       payload: { ...PROGRAM, name: 'li.na', roles: ['operations'] },
     });
     assert.match(made.body, /PANEL_WEAK_PASSWORD/);
@@ -105,8 +117,12 @@ spec('a program', (it) => {
     const key = await makeKey(house);
     panel.answers.set('calls', [
       {
-        ...{ callId: 'c-1', name: 'seeking', direction: 'inbound', dialled: '1', openedWallMs: 0 },
-        ...{ caller: { kind: 'trunk', trunkId: 't', number: '139' } },
+        callId: 'c-1',
+        name: 'seeking',
+        direction: 'inbound',
+        dialled: '1',
+        openedWallMs: 0,
+        caller: { kind: 'trunk', trunkId: 't', number: '139' },
         place: { departmentId: 'reception', priority: 0, arrivedWallMs: 0 },
       },
     ]);
@@ -135,7 +151,10 @@ spec('a passkey that is lost', (it) => {
     const remove = async (id: string): Promise<string> =>
       (
         await panel.server.inject({
-          ...{ method: 'POST', url: '/api/passkeys/remove', headers: panel.headers(cookie), payload: { id } },
+          method: 'POST',
+          url: '/api/passkeys/remove',
+          headers: panel.headers(cookie),
+          payload: { id },
         })
       ).body;
     assert.match(await remove('phone'), /"done":true/);

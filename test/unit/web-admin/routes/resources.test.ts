@@ -26,8 +26,11 @@ async function send(
 }
 
 const NEW = {
-  ...{ name: 'wang.fang', displayName: '王芳', password: 'a long password' },
-  ...{ roles: ['callTaker'], departments: ['reception'] },
+  name: 'wang.fang',
+  displayName: '王芳',
+  password: 'a long password',
+  roles: ['callTaker'],
+  departments: ['reception'],
 };
 
 spec('accounts', (it) => {
@@ -296,10 +299,26 @@ spec('settings', (it) => {
 
 spec('records of calls', (it) => {
   const record = (callId: string, department: string | null): CallRecord => ({
-    ...{ callId, node: 'a', generation: 1, direction: 'inbound', caller: '139', dialled: '010', department },
-    ...{ priority: 0, isEmergency: false, openedWallMs: 5, answeredWallMs: null, endedWallMs: null },
-    ...{ waitedMs: null, talkedMs: null, seat: null, callTaker: null, endReason: null, mos: null },
-    ...{ recording: null, disposition: null },
+    callId,
+    node: 'a',
+    generation: 1,
+    direction: 'inbound',
+    caller: '139',
+    dialled: '010',
+    department,
+    priority: 0,
+    isEmergency: false,
+    openedWallMs: 5,
+    answeredWallMs: null,
+    endedWallMs: null,
+    waitedMs: null,
+    talkedMs: null,
+    seat: null,
+    callTaker: null,
+    endReason: null,
+    mos: null,
+    recording: null,
+    disposition: null,
   });
   const SEARCH = { from: 0, to: 10, limit: 10 };
 

@@ -153,7 +153,9 @@ spec('requests from elsewhere', (it) => {
     const cookie = await panel.logIn([role]);
     await panel.clock.advance(120_000);
     const { headers } = await panel.server.inject({
-      ...{ method: 'POST', url: '/api/session/renew', headers: panel.headers(cookie) },
+      method: 'POST',
+      url: '/api/session/renew',
+      headers: panel.headers(cookie),
     });
     return [headers['set-cookie'] ?? []].flat().find((one) => one.startsWith('__Host-wardline=e')) ?? '';
   };

@@ -6,7 +6,9 @@ async function order(panel: OpenedPanel, url: string, payload?: object): Promise
   const headers = panel.headers(await panel.logIn(['operations']));
   const before = panel.orders.length;
   const { statusCode } = await panel.server.inject({
-    ...{ method: 'POST', url, headers },
+    method: 'POST',
+    url,
+    headers,
     ...(payload === undefined ? {} : { payload }),
   });
   return [statusCode, ...panel.orders.slice(before)];
@@ -28,7 +30,11 @@ spec('whoever takes care of a caller who waits to be called back', (it) => {
     const panel = await openPanel();
     panel.answers.set('queue', [
       {
-        ...{ callId: 'k-1', departmentId: 'reception', priority: 0, arrivedWallMs: 0, mediaNode: 'a' },
+        callId: 'k-1',
+        departmentId: 'reception',
+        priority: 0,
+        arrivedWallMs: 0,
+        mediaNode: 'a',
         callback: { number: '139', trunkId: 'main', reason: 'lost' },
       },
     ]);
@@ -59,7 +65,9 @@ spec('an order of the Nodes page', (it) => {
   it('drains a node and opens it again: its own call control is asked, here or there', async () => {
     const panel = await openWatching();
     const asked = (service: string, isDraining: boolean) => ({
-      ...{ service, method: 'drain', params: { isDraining } },
+      service,
+      method: 'drain',
+      params: { isDraining },
     });
     const drain = (node: string, isDraining: boolean): Promise<readonly unknown[]> =>
       order(panel, `/api/nodes/${node}/drain`, { isDraining });

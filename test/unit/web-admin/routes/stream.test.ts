@@ -75,7 +75,10 @@ spec('the stream of the picture', (it) => {
         });
       });
     const request = get({
-      ...{ host: '127.0.0.1', port, path: '/api/stream', agent: false },
+      host: '127.0.0.1',
+      port,
+      path: '/api/stream',
+      agent: false,
       headers: panel.headers(cookie),
     }).on('error', () => undefined);
     await waitFor('the session is looked at', () => goOn.length === 1);

@@ -84,7 +84,9 @@ spec('what to write instead, in Chinese', (it) => {
     const seats = telephony.seats.map((seat) => ({
       ...seat,
       extension: '80011111',
-      ...{ departments: ['nowhere'], dispatchNode: 'x', takesEmergencies: false },
+      departments: ['nowhere'],
+      dispatchNode: 'x',
+      takesEmergencies: false,
     }));
     found.push(...checkTelephony({ ...telephony, seats }, { routing, site }));
     assert.ok(found.length > 10, `${String(found.length)} problems`);

@@ -35,8 +35,17 @@ const STEPS: readonly Told[] = [
 ];
 
 const TRIGGER: RecordedTrigger = {
-  ...{ triggerId: 't', callId: 'c', node: 'a', wallMs: 1, undoneWallMs: null, source: 'call', confidence: 1 },
-  ...{ input: 'key', word: '1', reason: 'key-emergency', outcome: 'done' },
+  triggerId: 't',
+  callId: 'c',
+  node: 'a',
+  wallMs: 1,
+  undoneWallMs: null,
+  source: 'call',
+  confidence: 1,
+  input: 'key',
+  word: '1',
+  reason: 'key-emergency',
+  outcome: 'done',
 };
 
 const TRIGGERS: readonly (readonly [changes: Partial<RecordedTrigger>, zh: string, en: string])[] = [

@@ -391,16 +391,18 @@ spec('where the engine listens', (it) => {
 spec('the rest of the command line', (it) => {
   it('has the names that drachtio-server gives to log levels, handlers and metrics', () => {
     const config = parse([
-      ...[
-        ...LEAST,
-        '--loglevel',
-        'notice',
-        '--http-handler',
-        'https://h.example/route',
-        '--http-method',
-        'POST',
-      ],
-      ...['--prometheus-scrape-port', '9100', '--disable-nat-detection', '--trusted-source', '10.0.0.0/8'],
+      ...LEAST,
+      '--loglevel',
+      'notice',
+      '--http-handler',
+      'https://h.example/route',
+      '--http-method',
+      'POST',
+      '--prometheus-scrape-port',
+      '9100',
+      '--disable-nat-detection',
+      '--trusted-source',
+      '10.0.0.0/8',
     ]);
     assert.is(config.log.level, 'info');
     assert.equal(config.requestHandlers, [

@@ -49,14 +49,20 @@ spec('the answer of a request handler', (it) => {
     });
     const given = {
       destination: ['192.0.2.1:5070', 'sips:b.example'],
-      ...{ recordRoute: true, followRedirects: false, simultaneous: true },
-      ...{ provisionalTimeout: '1500ms', finalTimeout: '18s' },
+      recordRoute: true,
+      followRedirects: false,
+      simultaneous: true,
+      provisionalTimeout: '1500ms',
+      finalTimeout: '18s',
     };
     assert.equal(find('proxy', given), {
       kind: 'proxy',
       destinations: ['sip:192.0.2.1:5070', 'sips:b.example'],
-      ...{ recordRoute: true, followRedirects: false, simultaneous: true },
-      ...{ provisionalTimeoutMs: 1500, finalTimeoutMs: 18_000 },
+      recordRoute: true,
+      followRedirects: false,
+      simultaneous: true,
+      provisionalTimeoutMs: 1500,
+      finalTimeoutMs: 18_000,
     });
     const odd = find('proxy', { destination: 'sip:a', finalTimeout: '1e3s', provisionalTimeout: '0s' });
     assert.ok(odd?.kind === 'proxy' && odd.finalTimeoutMs === 60_000 && odd.provisionalTimeoutMs === 5000);

@@ -139,7 +139,10 @@ spec('the request handler', (it) => {
     const handler = makeHandler({ method: 'REGISTER', url: 'http://127.0.0.1:1/' });
     assert.equal(await handler.decide(INVITE, SOURCE, never), { kind: 'applications' });
     assert.equal(await makeHandler({ url: 'tls://[::1]:3000' }).decide(INVITE, SOURCE, never), {
-      ...{ kind: 'connect', host: '::1', port: 3000, isTls: true },
+      kind: 'connect',
+      host: '::1',
+      port: 3000,
+      isTls: true,
     });
     assert.is(handler.status().asked, 0);
   });

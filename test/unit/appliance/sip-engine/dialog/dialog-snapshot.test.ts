@@ -66,17 +66,23 @@ spec('the snapshot of a dialog', (it) => {
   });
 
   const mandatory = [
-    ...['id', 'kind', 'role', 'addressId', 'callId', 'localTag', 'localParty', 'createdWallMs', 'state'],
-    ...[
-      'remoteTag',
-      'remoteParty',
-      'localSeq',
-      'inviteSeq',
-      'remoteTarget',
-      'localContact',
-      'routeSet',
-      'flow',
-    ],
+    'id',
+    'kind',
+    'role',
+    'addressId',
+    'callId',
+    'localTag',
+    'localParty',
+    'createdWallMs',
+    'state',
+    'remoteTag',
+    'remoteParty',
+    'localSeq',
+    'inviteSeq',
+    'remoteTarget',
+    'localContact',
+    'routeSet',
+    'flow',
     'appTags',
   ];
   for (const field of mandatory) {

@@ -37,7 +37,11 @@ const SETTINGS: EngineSettings = {
 
 function listensOf(address: string, addressId: string) {
   return (['udp', 'tcp'] as const).map((protocol) => ({
-    ...{ protocol, address, addressId, port: 5060, localNets: [] },
+    protocol,
+    address,
+    addressId,
+    port: 5060,
+    localNets: [],
   }));
 }
 
@@ -139,8 +143,12 @@ export class EngineBench {
   phone(user: string, host: number, changes: Partial<SipFlow> = {}): VirtualPhone {
     const protocol = changes.protocol ?? 'udp';
     const flow: SipFlow = {
-      ...{ protocol, isReliable: protocol !== 'udp', localAddress: ADDRESS_A, localPort: 5060 },
-      ...{ remoteAddress: `10.77.1.${String(host)}`, remotePort: 5060 },
+      protocol,
+      isReliable: protocol !== 'udp',
+      localAddress: ADDRESS_A,
+      localPort: 5060,
+      remoteAddress: `10.77.1.${String(host)}`,
+      remotePort: 5060,
       ...changes,
     };
     if (flow.connectionId !== undefined) this.connections.add(flow.connectionId);
@@ -200,8 +208,12 @@ export class EngineBench {
     if (target.protocol === 'tls' && !this.#hasTls) return undefined;
     return {
       ...(serverName === undefined ? {} : { serverName }),
-      ...{ protocol: target.protocol, isReliable: target.protocol !== 'udp', localAddress: from },
-      ...{ localPort: 5060, remoteAddress: target.address, remotePort: target.port },
+      protocol: target.protocol,
+      isReliable: target.protocol !== 'udp',
+      localAddress: from,
+      localPort: 5060,
+      remoteAddress: target.address,
+      remotePort: target.port,
     };
   }
 

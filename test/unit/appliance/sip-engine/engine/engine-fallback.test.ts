@@ -38,7 +38,9 @@ function makePair(
   const clock = new FakeClock();
   const side = (own: string, partner: string): EngineBench =>
     new EngineBench({
-      ...{ clock, seed: `${seed} ${own}`, proxyKey: Buffer.alloc(16, 1) },
+      clock,
+      seed: `${seed} ${own}`,
+      proxyKey: Buffer.alloc(16, 1),
       isHeld: (address) => address === own,
       settings: { fallback: tableOf(partner) },
       ...(own === ADDRESS_B && gate !== undefined ? { gate } : {}),

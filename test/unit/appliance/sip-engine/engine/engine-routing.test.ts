@@ -487,7 +487,10 @@ spec('a TLS server that is called by name', (it) => {
     const address = '10.77.9.9';
     bench.hosts.set('sip.carrier.example', [{ protocol: 'tls', address, port: 5061 }]);
     const server = bench.phone('carrier', 9, {
-      ...{ protocol: 'tls', connectionId: 7, remoteAddress: address, remotePort: 5061 },
+      protocol: 'tls',
+      connectionId: 7,
+      remoteAddress: address,
+      remotePort: 5061,
       serverName: 'sip.carrier.example',
     });
     const app = bench.application();

@@ -10,9 +10,14 @@ const mark = new RelayMark(new ProxyKey(Buffer.alloc(16, 1)));
 
 function request(uri: string, more: readonly string[] = [], callId = 'call-1'): SipMessage {
   const lines = [
-    ...[`INVITE ${uri} SIP/2.0`, 'Via: SIP/2.0/UDP 10.77.0.11;branch=z9hG4bK1'],
-    ...['From: <sip:8005@ward.example>;tag=1', 'To: <sip:120@ward.example>', `Call-ID: ${callId}`],
-    ...['CSeq: 2 INVITE', ...more, 'Content-Length: 0'],
+    `INVITE ${uri} SIP/2.0`,
+    'Via: SIP/2.0/UDP 10.77.0.11;branch=z9hG4bK1',
+    'From: <sip:8005@ward.example>;tag=1',
+    'To: <sip:120@ward.example>',
+    `Call-ID: ${callId}`,
+    'CSeq: 2 INVITE',
+    ...more,
+    'Content-Length: 0',
   ];
   return parseOwnMessage(Buffer.from(`${lines.join('\r\n')}\r\n\r\n`));
 }

@@ -11,7 +11,10 @@ function provisionals() {
     log.push(`${String(clock.monotonicMs())} ${what}`);
   };
   const reliable = new ReliableProvisionals({
-    ...{ wheel: new TimerWheel(clock), t1Ms: 500, firstRSeq: 10, inviteSeq: 7 },
+    wheel: new TimerWheel(clock),
+    t1Ms: 500,
+    firstRSeq: 10,
+    inviteSeq: 7,
     send: (bytes) => {
       note(`again ${bytes.toString()}`);
     },

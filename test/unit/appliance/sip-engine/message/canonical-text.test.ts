@@ -141,9 +141,16 @@ spec('canonical-text', (it) => {
 
   it('a header that cannot be read is left out', () => {
     const unreadable = [
-      ...['P-Asserted-Identity: "x', 'Remote-Party-ID: <sip:a', 'Route: ,', 'Refer-To: x y'],
-      ...['Authorization: Digest', 'Authorization: Bearer abc', 'WWW-Authenticate: Digest realm="a'],
-      ...['Proxy-Authorization: Digest a="b",', 'Authentication-Info: x', 'Authentication-Info: a=,'],
+      'P-Asserted-Identity: "x',
+      'Remote-Party-ID: <sip:a',
+      'Route: ,',
+      'Refer-To: x y',
+      'Authorization: Digest',
+      'Authorization: Bearer abc',
+      'WWW-Authenticate: Digest realm="a',
+      'Proxy-Authorization: Digest a="b",',
+      'Authentication-Info: x',
+      'Authentication-Info: a=,',
     ];
     for (const line of unreadable) assert.equal(textOf([line]), ['Content-Length: 0'], line);
   });

@@ -70,10 +70,24 @@ spec('check-message', (it) => {
 
   it('values that somebody acts on must be readable', () => {
     const bad = [
-      ...['Max-Forwards: 256', 'Contact: "x', 'Route: sip', 'Record-Route: <sip:a>,', 'Content-Type: text'],
-      ...['Session-Expires: x', 'Session-Expires: 90;refresher=me', 'Min-SE: -1', 'Expires: soon'],
-      ...['Require: a b', 'Proxy-Require: "a"', 'Replaces: a', 'Refer-To: x', 'Event: /'],
-      ...['RAck: 1 2', 'RSeq: x', 'Path: <sip:a', 'Via: x'],
+      'Max-Forwards: 256',
+      'Contact: "x',
+      'Route: sip',
+      'Record-Route: <sip:a>,',
+      'Content-Type: text',
+      'Session-Expires: x',
+      'Session-Expires: 90;refresher=me',
+      'Min-SE: -1',
+      'Expires: soon',
+      'Require: a b',
+      'Proxy-Require: "a"',
+      'Replaces: a',
+      'Refer-To: x',
+      'Event: /',
+      'RAck: 1 2',
+      'RSeq: x',
+      'Path: <sip:a',
+      'Via: x',
     ];
     for (const line of bad) {
       assert.is(request({ extra: [line] }), `400 Bad ${line.slice(0, line.indexOf(':'))}`);
@@ -194,8 +208,11 @@ spec('check-message', (it) => {
     }
     const bad = [
       ...[' '.repeat(9), '\t', '\v', '\xa0', ''].map((blanks) => `Content-Type:${blanks}\r\n x`),
-      ...['Content-Type: a\nb', 'Content-Type: a\rb', 'Content-Type: a\xe2\x80\xa8'],
-      ...['Content-Type: Content-Type: a', `Content-Type:${' '.repeat(9)}a`],
+      'Content-Type: a\nb',
+      'Content-Type: a\rb',
+      'Content-Type: a\xe2\x80\xa8',
+      'Content-Type: Content-Type: a',
+      `Content-Type:${' '.repeat(9)}a`,
     ];
     for (const type of bad) assert.is(verdict(type), '400 Bad Multipart Body', JSON.stringify(type));
     assert.is(request({ extra: ['Content-Type: text/plain'], body: 'Content-Type: \n' }), 'good');

@@ -87,18 +87,31 @@ export class ProxyBench {
 
   constructor(options: Pick<SipEngineOptions, 'proxyKey' | 'gatekeeper'> = {}) {
     const listens = (['udp', 'tcp'] as const).map((protocol) => ({
-      ...{ protocol, address: US, port: 5060, addressId: 'A', localNets: [] },
+      protocol,
+      address: US,
+      port: 5060,
+      addressId: 'A',
+      localNets: [],
     }));
     this.engine = new SipEngine({
       clock: this.clock,
       rng: seededRng('proxy'),
       log: openLog({ name: 'test', level: 'silent' }),
       settings: {
-        ...{ t1Ms: 500, t2Ms: 4000, mtu: 0, natDetection: true, dialogsMax: 100, pendingInviteMs: 2000 },
+        t1Ms: 500,
+        t2Ms: 4000,
+        mtu: 0,
+        natDetection: true,
+        dialogsMax: 100,
+        pendingInviteMs: 2000,
         sessionTimers: { minSe: 90, defaultRefresher: 'none' },
       },
-      ...{ transactionSettings: {}, transactionsMax: 1000, bindingsMax: 100, cdrs: true },
-      ...{ heldMs: 0, tryingHeldMs: 0 },
+      transactionSettings: {},
+      transactionsMax: 1000,
+      bindingsMax: 100,
+      cdrs: true,
+      heldMs: 0,
+      tryingHeldMs: 0,
       wire: {
         send: (bytes, flow, sender) => {
           const host = Number(flow.remoteAddress.slice(NET.length));
@@ -109,7 +122,8 @@ export class ProxyBench {
       flows: {
         flowTo: ({ protocol, address, port }) => ({
           ...flowOf(0, { protocol, isReliable: protocol !== 'udp' }),
-          ...{ remoteAddress: address, remotePort: port },
+          remoteAddress: address,
+          remotePort: port,
         }),
         hasConnection: (id) => this.connections.has(id),
       },
@@ -119,7 +133,9 @@ export class ProxyBench {
           host.startsWith(NET)
             ? [{ protocol: (params['transport'] ?? 'udp') as SipProtocol, address: host, port: port ?? 5060 }]
             : (this.hosts.get(host) ?? []).map((callee) => ({
-                ...{ protocol: 'udp', address: `${NET}${String(callee)}`, port: 5060 },
+                protocol: 'udp',
+                address: `${NET}${String(callee)}`,
+                port: 5060,
               })),
       },
       preferredFrom: () => US,
@@ -139,8 +155,13 @@ export class ProxyBench {
     const via = `SIP/2.0/${flow.protocol.toUpperCase()} ${flow.remoteAddress}:5060;branch=${branch}`;
     const { uri = `sip:100@${US}`, from = FROM_CALLER, to = `<sip:100@${US}>` } = options;
     const text = [
-      ...[`${method} ${uri} SIP/2.0`, `Via: ${via}`, `From: ${from}`, `To: ${to}`, 'Call-ID: call-1'],
-      ...[`CSeq: ${String(cseq)} ${method}`, `Contact: <sip:somebody@${flow.remoteAddress}>`],
+      `${method} ${uri} SIP/2.0`,
+      `Via: ${via}`,
+      `From: ${from}`,
+      `To: ${to}`,
+      'Call-ID: call-1',
+      `CSeq: ${String(cseq)} ${method}`,
+      `Contact: <sip:somebody@${flow.remoteAddress}>`,
       ...lines,
       'Content-Length: 0',
     ];
@@ -152,10 +173,15 @@ export class ProxyBench {
     const { to, headers = [], transactionId = this.transactionId } = options;
     const destinations = options.destinations ?? to.map((host) => `sip:100@${NET}${String(host)}`);
     const fields = [
-      ...['cmd', 'proxy', transactionId, options.remain === true ? 'remainInDialog' : '', 'fullResponse'],
+      'cmd',
+      'proxy',
+      transactionId,
+      options.remain === true ? 'remainInDialog' : '',
+      'fullResponse',
       options.follow === true ? 'followRedirects' : '',
       options.simultaneous === true ? 'simultaneous' : 'serial',
-      ...[options.provisional ?? '', options.final ?? ''],
+      options.provisional ?? '',
+      options.final ?? '',
       ...destinations,
     ];
     const text = [`INVITE ${destinations[0] ?? ''} SIP/2.0`, ...headers, '', ''].join('\r\n');

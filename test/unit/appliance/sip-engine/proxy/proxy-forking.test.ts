@@ -52,7 +52,11 @@ spec('a proxied INVITE', (it) => {
     bench.answer(12, 180);
     bench.answer(11, 200, { method: 'INVITE' });
     assert.equal(taken(bench), [
-      ...['caller: 180 INVITE', 'caller: 180 INVITE', 'caller: 200 INVITE', 'app: 200', '12: CANCEL'],
+      'caller: 180 INVITE',
+      'caller: 180 INVITE',
+      'caller: 200 INVITE',
+      'app: 200',
+      '12: CANCEL',
       'app: OK done',
     ]);
     assert.is(bench.last(12).header('Reason'), 'SIP;cause=200;text="Call completed elsewhere"');
@@ -267,8 +271,11 @@ spec('a proxied INVITE', (it) => {
     assert.equal(
       bench.take().filter((line) => line.startsWith('cdr:')),
       [
-        ...['cdr: attempt application', 'cdr: stop network call-rejected', 'cdr: attempt application'],
-        ...['cdr: start network proxy-uac', 'cdr: start application proxy-uas'],
+        'cdr: attempt application',
+        'cdr: stop network call-rejected',
+        'cdr: attempt application',
+        'cdr: start network proxy-uac',
+        'cdr: start application proxy-uas',
       ],
     );
   });

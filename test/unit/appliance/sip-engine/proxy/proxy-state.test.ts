@@ -52,7 +52,12 @@ function stepText(before: State | undefined, { state, effects }: ProxyStep<strin
 /** Branch 0 is the one that events are about; `sip:next` waits while targets are tried. */
 function stateOf(name: State['name'], phases: readonly BranchPhase[], changes: Partial<State> = {}): State {
   return {
-    ...{ name, policy: POLICY, branches: phases, others: {}, refusals: [], isCancelled: false },
+    name,
+    policy: POLICY,
+    branches: phases,
+    others: {},
+    refusals: [],
+    isCancelled: false,
     known: ['sip:first', 'sip:next'],
     waiting: name === 'Searching' ? [{ uri: 'sip:next', isRedirect: false }] : [],
     ...changes,

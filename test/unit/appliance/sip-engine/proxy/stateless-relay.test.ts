@@ -136,16 +136,16 @@ spec('an open relay', (it) => {
     const { via } = bench.last(11);
     const response = (second: string, branch: string): string =>
       [
-        ...['SIP/2.0 200 OK', `Via: SIP/2.0/UDP ${US}:5060;branch=${branch};rport`, second],
-        ...[
-          `From: ${CALLER}`,
-          `To: ${CALLEE}`,
-          'Call-ID: call-1',
-          'CSeq: 2 BYE',
-          'Content-Length: 0',
-          '',
-          '',
-        ],
+        'SIP/2.0 200 OK',
+        `Via: SIP/2.0/UDP ${US}:5060;branch=${branch};rport`,
+        second,
+        `From: ${CALLER}`,
+        `To: ${CALLEE}`,
+        'Call-ID: call-1',
+        'CSeq: 2 BYE',
+        'Content-Length: 0',
+        '',
+        '',
       ].join('\r\n');
     const good = 'Via: SIP/2.0/UDP 192.0.2.1:5060;branch=z9hG4bKBYE';
     const branch = via.branch ?? '';

@@ -7,8 +7,22 @@ import type {
 } from '../../../../../appliance/sip-engine/transaction/transaction-step.js';
 
 const TIMERS: Readonly<Record<TimerName, true>> = {
-  ...{ A: true, B: true, C: true, D: true, E: true, F: true, G: true, H: true, I: true, J: true, K: true },
-  ...{ L: true, M: true, Trying: true, Cancelled: true, GiveUp: true },
+  A: true,
+  B: true,
+  C: true,
+  D: true,
+  E: true,
+  F: true,
+  G: true,
+  H: true,
+  I: true,
+  J: true,
+  K: true,
+  L: true,
+  M: true,
+  Trying: true,
+  Cancelled: true,
+  GiveUp: true,
 };
 
 const TIMER_EVENTS: Readonly<Record<string, TimerEvent>> = Object.fromEntries(

@@ -28,11 +28,21 @@ spec('the traffic of the hospital', (it) => {
 
   it('is told in lines that fit a terminal', () => {
     const seats = Array.from({ length: 6 }, (_, index) => ({
-      ...{ node: 'a', extension: `800${String(index)}`, state: 'notReady', isReachable: index > 0 },
+      node: 'a',
+      extension: `800${String(index)}`,
+      state: 'notReady',
+      isReachable: index > 0,
     }));
     const lines = renderTraffic({
-      ...{ waiting: 10, talking: 12, ended: 12_000, gaveUp: 1000, failed: 1000, transferred: 1000, seats },
-      ...{ waitsMs: [1000, 2000, 9000], emergencyWaitsMs: [] },
+      waiting: 10,
+      talking: 12,
+      ended: 12_000,
+      gaveUp: 1000,
+      failed: 1000,
+      transferred: 1000,
+      seats,
+      waitsMs: [1000, 2000, 9000],
+      emergencyWaitsMs: [],
     });
     assert.match(lines.join('\n'), /3: half within 2\.0 s, the longest after 9\.0 s/);
     assert.match(lines.join('\n'), /8000 no phone[^]*8005 not ready/);

@@ -22,8 +22,13 @@ const range = (from: number, to: number): number[] =>
 
 spec('RTCP', (it) => {
   const block: ReportBlock = {
-    ...{ source: 7, fractionLost: 25, lost: 300, highest: 70_000, jitter: 12 },
-    ...{ lastReport: 0xa1b2_c3d4, delay: 65_536 },
+    source: 7,
+    fractionLost: 25,
+    lost: 300,
+    highest: 70_000,
+    jitter: 12,
+    lastReport: 0xa1b2_c3d4,
+    delay: 65_536,
   };
 
   it('reads what it writes: a sender report, and a receiver report of somebody who is silent', () => {

@@ -2,8 +2,15 @@ import { mirrored, readSdp, writeSdp, type OwnMedia } from '../../../../../ops/l
 import { assert, spec } from '../../../../support/spec.js';
 
 const OWN: OwnMedia = {
-  ...{ address: '10.0.0.1', port: 4000, codecs: ['PCMA', 'PCMU'], version: 1, direction: 'sendrecv' },
-  ...{ key: undefined, rtcpPort: undefined, keyType: 101, cryptoTag: '1' },
+  address: '10.0.0.1',
+  port: 4000,
+  codecs: ['PCMA', 'PCMU'],
+  version: 1,
+  direction: 'sendrecv',
+  key: undefined,
+  rtcpPort: undefined,
+  keyType: 101,
+  cryptoTag: '1',
 };
 
 spec('session descriptions of a user agent', (it) => {

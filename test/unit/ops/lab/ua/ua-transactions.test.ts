@@ -28,7 +28,8 @@ class Bench {
 
   constructor(isReliable = false) {
     this.transactions = new Transactions({
-      ...{ clock: this.clock, isReliable },
+      clock: this.clock,
+      isReliable,
       send: (text) => this.sent.push(read(text)),
       via: (branch) => `SIP/2.0/UDP 10.0.0.1;branch=${branch}`,
       newBranch: () => `z9hG4bK${String((this.#branches += 1))}`,
@@ -37,7 +38,10 @@ class Bench {
 
   request(method: string): string {
     return this.transactions.request({
-      ...{ method, uri: 'sip:8001@10.0.0.2', body: '', to: PEER },
+      method,
+      uri: 'sip:8001@10.0.0.2',
+      body: '',
+      to: PEER,
       headers: [
         ['Route', '<sip:10.0.0.2;lr>'],
         ['From', '<sip:us@10.0.0.1>;tag=us'],
