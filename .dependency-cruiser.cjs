@@ -17,7 +17,7 @@ const BASE = '^cluster/base/';
 const MAIN = '[/-]main[.]m?ts$';
 const PURE = '^appliance/(call|routing|queue)/';
 const VAULT_PROTOCOL = '^appliance/key-vault/vault-protocol[.]ts$';
-/** A port's file is named after it: store-port.ts, call-record-read-port.ts. */
+/** A port's file is named after it: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
 /** One folder of appliance that is neither pure nor a process of its own. */
 const ADAPTER = '^appliance/(?!call/|routing/|queue/|sip-engine/|key-vault/)([^/]+)/';
@@ -26,8 +26,8 @@ const TYPES_ONLY = ['type-only', 'type-import'];
 
 /** Each package has one room: when its interface changes, one adapter changes. */
 const PACKAGE_ROOMS = [
-  { package: 'drachtio-srf', names: 'drachtio-srf', room: '^appliance/signalling/' },
-  { package: 'rtpengine-client', names: 'rtpengine-client', room: '^appliance/media/' },
+  { package: 'drachtio-srf', names: 'drachtio-srf', room: '^appliance/call-control/signalling/' },
+  { package: 'rtpengine-client', names: 'rtpengine-client', room: '^appliance/call-control/media/' },
   { package: 'rqlite-js', names: 'rqlite-js', room: '^cluster/store/' },
   { package: 'redis', names: 'redis|@redis/[^/]+|ioredis', room: '^cluster/live-state/' },
   { package: 'openpgp', names: 'openpgp', room: '^appliance/(recording|key-vault)/' },
@@ -47,7 +47,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'browser-libraries',
     names: 'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@simplewebauthn/browser',
-    room: '^web-admin/pages/',
+    room: '^web-admin/ui/',
   },
   {
     package: 'noble-curves',
@@ -95,14 +95,18 @@ module.exports = {
       { path: '^appliance/call/' },
       ['^appliance/call/', BASE],
     ),
-    roomRule('routing-imports', 'Routing imports call and cluster/base.', { path: '^appliance/routing/' }, [
-      '^appliance/(routing|call)/',
-      BASE,
-    ]),
-    roomRule('queue-imports', 'The queue imports call and cluster/base.', { path: '^appliance/queue/' }, [
-      '^appliance/(queue|call)/',
-      BASE,
-    ]),
+    roomRule(
+      'routing-imports',
+      'Routing imports call and cluster/base.',
+      { path: '^appliance/call-control/routing/model/' },
+      ['^appliance/(routing|call)/', BASE],
+    ),
+    roomRule(
+      'queue-imports',
+      'The queue imports call and cluster/base.',
+      { path: '^appliance/call-control/acd/model/' },
+      ['^appliance/(queue|call)/', BASE],
+    ),
     {
       name: 'pure-core-no-node',
       comment:

@@ -102,7 +102,7 @@ export default tseslint.config(
   },
   {
     // The pages run in a browser, on people's own clocks.
-    files: ['web-admin/pages/**/*.{ts,tsx}'],
+    files: ['web-admin/ui/**/*.{ts,tsx}', 'web-admin/features/*/ui/**/*.{ts,tsx}'],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true } },
     rules: {

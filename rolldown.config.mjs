@@ -8,9 +8,9 @@ import { shareShapes } from './ops/setup/share-shapes.mjs';
 const here = import.meta.dirname;
 
 const PROGRAMS = {
-  calls: 'appliance/main',
+  calls: 'appliance/call-control/main',
   // Beside the program that starts it.
-  'check-change-main': 'appliance/check-change-main',
+  'validate-worker-main': 'appliance/call-control/config/validate-worker-main',
   'sip-engine': 'appliance/sip-engine/main',
   node: 'cluster/main',
   admin: 'web-admin/main',

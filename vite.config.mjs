@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vite';
 
 const here = import.meta.dirname;
-const folder = resolve(here, 'web-admin/pages');
+const folder = resolve(here, 'web-admin/ui');
 
 export default defineConfig({
   root: folder,

@@ -14,14 +14,14 @@ import { callRpc, serveRpc, type RpcMethods, type RpcParams } from './base/local
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
-import { findPartner, virtualRouterId } from '../firmware-config/site-nodes.js';
-import { readDocuments, type Documents } from '../firmware-config/read-documents.js';
-import { liveStateFiles } from '../firmware-config/live-state-files.js';
-import { restartFolder } from '../firmware-config/restart-orders.js';
-import { standingFile } from '../firmware-config/standing-file.js';
+import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
+import { readDocuments, type Documents } from '../firmware-config/load/read-config.js';
+import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
+import { restartFolder } from '../firmware-config/paths/restart-commands.js';
+import { standingFile } from '../firmware-config/paths/site-role-file.js';
 import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
-import { vrrpFiles, vrrpInstance } from '../firmware-config/vrrp-files.js';
+import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
 import { clusterErrors } from './errors.js';
 import {
   HealthWatch,
@@ -32,15 +32,15 @@ import {
   rtpengineProbe,
   type DaemonProbe,
 } from './health/daemon-probe.js';
-import { Fitness } from './health/fitness.js';
-import { LastingFailure } from './health/lasting-failure.js';
-import { MajorityWatch } from './health/majority-watch.js';
+import { Fitness } from './health/readiness.js';
+import { LastingFailure } from './health/persistent-failure.js';
+import { MajorityWatch } from './health/quorum-monitor.js';
 import { describeNode, writeNodeReport, type NodeReport } from './health/node-report.js';
-import { orderRestart } from './health/restart-order.js';
+import { orderRestart } from './health/restart-command.js';
 import { StuckRelay } from './health/stuck-relay.js';
-import { KeptCopy } from './live-state/kept-copy.js';
+import { KeptCopy } from './live-state/retained-replica.js';
 import { RedisConnection, type RedisAccess } from './live-state/redis-connection.js';
-import { RedisOwnershipFacts } from './live-state/redis-ownership-facts.js';
+import { RedisOwnershipFacts } from './live-state/redis-ownership-records.js';
 import { redisOwnProbe, redisPartnerProbe } from './live-state/redis-probe.js';
 import { HandOver } from './ownership/hand-over.js';
 import { LinuxServiceAddress } from './ownership/linux-service-address.js';
@@ -49,8 +49,8 @@ import { ensureSoleAddress } from './ownership/sole-address.js';
 import { StrandedConnections } from './ownership/stranded-connections.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { answerNodes, askDrSite } from './standing/dr-answer.js';
-import { StandingWatch } from './standing/standing-watch.js';
+import { answerNodes, askDrSite } from './site-role/dr-answer.js';
+import { StandingWatch } from './site-role/site-role-monitor.js';
 import { RqliteClient } from './store/rqlite-client.js';
 
 const HEALTH_INTERVAL_MS = 1000;

@@ -8,13 +8,13 @@ import { describeErrorChain, isOperatingError } from '../cluster/base/errors.js'
 import { createIdSource } from '../cluster/base/ids.js';
 import { systemRng } from '../cluster/base/rng.js';
 import type { OutboxEntry } from '../cluster/store/journal-line.js';
-import { OutboxIdentity } from '../cluster/store/outbox-identity.js';
-import { planPanelStatements } from '../cluster/store/plan-panel-statements.js';
+import { OutboxIdentity } from '../cluster/store/identity/outbox-identity.js';
+import { planPanelStatements } from '../cluster/store/identity/plan-panel-statements.js';
 import { RqliteClient } from '../cluster/store/rqlite-client.js';
-import { RqliteIdentity } from '../cluster/store/rqlite-identity.js';
-import { readDocuments } from '../firmware-config/read-documents.js';
-import { argon2Passwords } from './identity/passwords.js';
-import { resetAccount } from './identity/reset-account.js';
+import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
+import { readDocuments } from '../firmware-config/load/read-config.js';
+import { argon2Passwords } from './auth/passwords.js';
+import { resetAccount } from './auth/reset-account.js';
 
 const STORE_MS_MAX = 5000;
 const PASSWORD_BYTES = 12;

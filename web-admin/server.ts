@@ -18,28 +18,28 @@ import {
 } from 'fastify';
 import type { Clock } from '../cluster/base/clock.js';
 import type { Log } from '../cluster/base/log.js';
-import type { CallRecordReadPort } from '../cluster/store/call-record-read-port.js';
-import { guardRoutes, SECURITY_SCHEMES } from './access.js';
-import { renderApiPage } from './api-page.js';
-import { VIEWERS_AND_PROGRAMS } from './api/endpoint.js';
-import type { SettingsView } from './api/settings-api.js';
-import { answerError, answerNotFound } from './error-answers.js';
+import type { CallRecordReadPort } from '../cluster/store/cdr/cdr-read-port.js';
+import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
+import { renderApiPage } from './http/api-page.js';
+import { VIEWERS_AND_PROGRAMS } from './http/endpoint.js';
+import type { SettingsView } from './features/settings/api.js';
+import { answerError, answerNotFound } from './http/error-responses.js';
 import { panelErrors } from './errors.js';
-import type { Identity } from './identity/identity.js';
-import type { LiveWatch, OrdersPort, PeersPort } from './live/live-watch.js';
-import { renderPage } from './page.js';
-import { describePanel, type PanelNode, type PanelStatus } from './panel-status.js';
-import type { PromptsPort } from './prompts/prompt-port.js';
-import { addAccountRoutes } from './routes/account-routes.js';
-import { addApprovalRoutes } from './routes/approval-routes.js';
-import { addCallRoutes } from './routes/call-routes.js';
-import { addDocumentRoutes } from './routes/document-routes.js';
-import { addPeopleRoutes } from './routes/people-routes.js';
-import { addPromptRoutes } from './routes/prompt-routes.js';
-import { RouteBook } from './routes/route-book.js';
-import { addSessionRoutes } from './routes/session-routes.js';
-import { addSiteRoutes } from './routes/site-routes.js';
-import type { StatusSourcePort } from './status-source.js';
+import type { Identity } from './auth/identity.js';
+import type { LiveWatch, OrdersPort, PeersPort } from './site-state/live-monitor.js';
+import { renderPage } from './http/status-page.js';
+import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
+import type { PromptsPort } from './features/prompts/prompt-port.js';
+import { addAccountRoutes } from './features/accounts/routes.js';
+import { addApprovalRoutes } from './features/accounts/approval-routes.js';
+import { addCallRoutes } from './features/calls/routes.js';
+import { addDocumentRoutes } from './features/config-versions/routes.js';
+import { addPeopleRoutes } from './features/agents/routes.js';
+import { addPromptRoutes } from './features/prompts/routes.js';
+import { RouteBook } from './http/route-registry.js';
+import { addSessionRoutes } from './features/login/routes.js';
+import { addSiteRoutes } from './features/nodes/routes.js';
+import type { StatusSourcePort } from './site-state/status-source.js';
 
 export interface PanelDependencies {
   readonly status: StatusSourcePort;
@@ -60,7 +60,7 @@ export interface PanelOptions {
   readonly settings: SettingsView;
   /** Without it plain HTTP is spoken, in which nobody can log in. */
   readonly tls?: { readonly key: string; readonly cert: string };
-  /** What the build has made of web-admin/pages; without it / shows the state of the node only. */
+  /** What the build has made of web-admin/ui; without it / shows the state of the node only. */
   readonly pages?: { readonly folder: string; readonly template: string };
 }
 

@@ -12,7 +12,7 @@ import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
 import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
-import { RedisOwnershipFacts } from '../../cluster/live-state/redis-ownership-facts.js';
+import { RedisOwnershipFacts } from '../../cluster/live-state/redis-ownership-records.js';
 import type { ContinuityConfig, EngineConfig } from './config/engine-config.js';
 import { ENGINE_HELP, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
 import { RunningEngine, type EngineParts } from './running-engine.js';

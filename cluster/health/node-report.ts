@@ -23,7 +23,7 @@ export interface NodeReport {
   readonly daemons: readonly DaemonHealth[];
   readonly serviceAddresses: readonly ReportedAddress[];
   readonly voters: readonly ReportedVoter[];
-  /** Since when nobody says that it may do everything (cluster/standing); null: it may. */
+  /** Since when nobody says that it may do everything (cluster/site-role); null: it may. */
   readonly islandSinceWallMs: number | null;
   /** It may not because the DR site serves the hospital. */
   readonly isFenced: boolean;

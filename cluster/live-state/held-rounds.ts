@@ -6,7 +6,7 @@
  * whatever their own deadlines are: those only end their own waiting.
  */
 import type { Clock, Timer } from '../base/clock.js';
-import { schedulePatiently } from './patient-timer.js';
+import { schedulePatiently } from './stall-tolerant-timer.js';
 
 /** `ack`: the partner holds everything that was written before. `alone`: nobody holds it now, or not soon enough. */
 export type HeldOutcome = 'ack' | 'alone';

@@ -5,7 +5,7 @@
  * still do something for its callers, and each move would cost them something.
  */
 import type { Log } from '../base/log.js';
-import type { LastingFailure } from '../health/lasting-failure.js';
+import type { LastingFailure } from '../health/persistent-failure.js';
 import type { Ownership, OwnershipStatus } from './ownership.js';
 import { DEAD_MS_MIN } from './ownership-state.js';
 

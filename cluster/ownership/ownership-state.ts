@@ -35,7 +35,7 @@
  * Every state but Yielding falls back to Other when VRRP says that we are not master; Leaving first waits for the
  * partner's claim.
  */
-import type { OwnershipClaim } from './ownership-fact.js';
+import type { OwnershipClaim } from './ownership-record.js';
 
 export type OwnershipStateName =
   | 'Other'

@@ -15,8 +15,8 @@ import {
   writeOwnershipFact,
   type OwnershipClaim,
   type OwnershipFact,
-} from './ownership-fact.js';
-import type { OwnershipFactsPort } from './ownership-facts-port.js';
+} from './ownership-record.js';
+import type { OwnershipFactsPort } from './ownership-records-port.js';
 import {
   DEAD_MS_MIN,
   decideClaim,

@@ -8,7 +8,7 @@
  * has the address.
  */
 import type { Clock } from '../base/clock.js';
-import { LastingTrouble } from '../base/lasting-trouble.js';
+import { LastingTrouble } from '../base/persistent-error-log.js';
 import type { Log } from '../base/log.js';
 import {
   parseConnections,
@@ -16,7 +16,7 @@ import {
   writeConnections,
   type OpenConnection,
 } from './open-connections.js';
-import type { OwnershipFactsPort } from './ownership-facts-port.js';
+import type { OwnershipFactsPort } from './ownership-records-port.js';
 
 /** A phone that has connected since is not known to the partner yet. */
 const TELL_INTERVAL_MS = 1000;

@@ -7,7 +7,7 @@
  */
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
-import { LastingTrouble } from '../base/lasting-trouble.js';
+import { LastingTrouble } from '../base/persistent-error-log.js';
 import type { Log } from '../base/log.js';
 import { retry } from '../base/retry.js';
 import type { Rng } from '../base/rng.js';

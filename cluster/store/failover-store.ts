@@ -13,7 +13,7 @@ export interface FailoverStoreOptions {
   readonly clock: Clock;
   /** After it the first one is tried again. Default 30 s. */
   readonly returnMs?: number;
-  /** Nothing may be written now (cluster/standing). Never rejects. */
+  /** Nothing may be written now (cluster/site-role). Never rejects. */
   readonly isClosed?: () => Promise<boolean>;
 }
 

@@ -8,7 +8,7 @@
  * | call-takers | 1001 to 1012, PIN 4001 to 4012 |
  */
 import { createHash } from 'node:crypto';
-import { hashPin, makeHa1, type ScryptCost } from '../telephony-secrets.js';
+import { hashPin, makeHa1, type ScryptCost } from '../secrets/telephony-secrets.js';
 
 const REALM = 'wardline.example';
 

@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { configErrors } from '../errors.js';
-import { readCallDocuments, readSite } from '../read-documents.js';
+import { readCallDocuments, readSite } from '../load/read-config.js';
 import { planPhones, type Phone, type PhoneSecret } from './plan-phones.js';
 import { renderBaresip, renderYealink } from './render-phone.js';
 

@@ -2,10 +2,10 @@
  * Where a desk phone registers: at both service addresses of the site all the time, so that it can be called and can call
  * whichever node dies, and at DR for the day on which there is no site. Pure.
  */
-import { invalidDocument, type Problem } from '../problems.js';
+import { invalidDocument, type Problem } from '../validate/problems.js';
 import type { Telephony, TelephonySeat } from '../schema/telephony.js';
-import type { Site } from '../site-nodes.js';
-import { makeHa1 } from '../telephony-secrets.js';
+import type { Site } from '../derive/site-nodes.js';
+import { makeHa1 } from '../secrets/telephony-secrets.js';
 
 export interface Phone {
   readonly extension: string;

@@ -4,7 +4,7 @@
  * Pure.
  */
 import type { NodeDocument } from '../schema/node.js';
-import type { Site } from '../site-nodes.js';
+import type { Site } from '../derive/site-nodes.js';
 import { networkSettings, type KernelSetting } from './network-settings.js';
 
 const HOST_SETTINGS: readonly KernelSetting[] = [

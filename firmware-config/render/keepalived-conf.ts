@@ -2,11 +2,11 @@
  * keepalived 2.2.7: VRRPv3, unicast between the two partners, one instance per service address. keepalived detects
  * and moves; who owns is told by a file per address (continuity rule 1, docs/adr/0002). Pure.
  */
-import { findPartner, getNode, virtualRouterId, type Site } from '../site-nodes.js';
+import { findPartner, getNode, virtualRouterId, type Site } from '../derive/site-nodes.js';
 import type { NodeDocument } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';
 import { REALTIME } from '../services/realtime.js';
-import { vrrpFiles, vrrpInstance } from '../vrrp-files.js';
+import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 
 function globalBlock(node: NodeDocument, startupDelaySeconds: number): string[] {
   return [

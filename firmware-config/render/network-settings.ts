@@ -1,6 +1,6 @@
 /** Kernel settings of a node's network namespace; the box applies them too. Pure. */
 import type { NodeDocument } from '../schema/node.js';
-import { getNode, type Site } from '../site-nodes.js';
+import { getNode, type Site } from '../derive/site-nodes.js';
 
 export interface KernelSetting {
   /** As sysctl(8) has it. */

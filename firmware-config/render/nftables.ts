@@ -7,7 +7,7 @@
  * RST, or a phone waits for minutes before it connects again. Pure.
  */
 import type { NodeDocument } from '../schema/node.js';
-import { findPartner, getNode, type Site } from '../site-nodes.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 
 /** Where the file lies on a node; the unit of the packet filter loads it. */
 export function nftablesPath(node: NodeDocument): string {

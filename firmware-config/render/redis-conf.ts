@@ -2,8 +2,8 @@
  * Redis for live state: on each node its own master, and a read-only replica of the partner's (architecture decision
  * 3). Neither outlives a power cut and neither touches a disk: the data holds SRTP keys. Pure.
  */
-import { findPartner, getNode, type Site } from '../site-nodes.js';
-import { liveStateFiles } from '../live-state-files.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { liveStateFiles } from '../paths/live-state-files.js';
 import type { NodeDocument } from '../schema/node.js';
 
 /** The link between the nodes (docs/adr/0021): each end shows the certificate that both have made from their secrets. */

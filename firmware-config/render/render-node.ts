@@ -1,13 +1,13 @@
 /** Every file that a node's processes read, for production and for the box alike. Pure. */
-import { findPartner, getNode, type Site } from '../site-nodes.js';
-import { sealDocument } from '../sealed-document.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { sealDocument } from '../load/sealed-config.js';
 import type { NodeDocument } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
-import { makePanelCertificate } from '../panel-certificate.js';
-import { panelFiles } from '../panel-files.js';
-import { sipEngineFiles } from '../sip-engine-files.js';
-import { liveStateFiles } from '../live-state-files.js';
+import { makePanelCertificate } from '../secrets/panel-certificate.js';
+import { panelFiles } from '../paths/panel-files.js';
+import { sipEngineFiles } from '../paths/sip-engine-files.js';
+import { liveStateFiles } from '../paths/live-state-files.js';
 import {
   makeFirstCodeKey,
   makeLiveStateCertificate,
@@ -16,7 +16,7 @@ import {
   makeProxyKey,
   makePanelSeed,
   makeTicketKeys,
-} from '../telephony-secrets.js';
+} from '../secrets/telephony-secrets.js';
 import { renderKeepalivedConf } from './keepalived-conf.js';
 import { networkSettings } from './network-settings.js';
 import { renderRedisOwnConf, renderRedisPartnerConf } from './redis-conf.js';

@@ -2,7 +2,7 @@
 import type { NodeDocument } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import type { ServiceSpec } from '../services/service-spec.js';
-import type { Site } from '../site-nodes.js';
+import type { Site } from '../derive/site-nodes.js';
 import { renderSysctl } from './host-sysctl.js';
 import { nftablesPath, renderNftables } from './nftables.js';
 import type { RenderedFile } from './render-node.js';

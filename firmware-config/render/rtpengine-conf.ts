@@ -10,7 +10,7 @@ import {
   relayInterfaceOf,
   relayLoopbackOf,
   type Site,
-} from '../site-nodes.js';
+} from '../derive/site-nodes.js';
 import { REALTIME } from '../services/realtime.js';
 import type { NodeDocument } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';

@@ -2,12 +2,12 @@
  * Configuration of the SIP engine (docs/sip-engine.md). Its sockets are bound on both service addresses of the pair,
  * whoever holds them (network-settings.ts); it speaks for those that are on an interface of the machine. Pure.
  */
-import { findPartner, getNode, type Site } from '../site-nodes.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import type { NodeDocument } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
-import { liveStateFiles } from '../live-state-files.js';
-import { sipEngineFiles } from '../sip-engine-files.js';
+import { liveStateFiles } from '../paths/live-state-files.js';
+import { sipEngineFiles } from '../paths/sip-engine-files.js';
 import { sipFallback } from './sip-fallback.js';
 
 const LOOPBACK = '127.0.0.1';

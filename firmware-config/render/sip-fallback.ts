@@ -3,12 +3,12 @@
  * outside line, from a table that needs nobody. Numbers that are changed while the node runs count here when its files
  * are rendered again. Pure.
  */
-import { dialledForms, writeNumber } from '../dialled-forms.js';
+import { dialledForms, writeNumber } from '../derive/dialled-forms.js';
 import type { NodeDocument } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';
-import { findPartner, getNode, type Site } from '../site-nodes.js';
-import { trunkUri } from '../trunk-uri.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { trunkUri } from '../derive/trunk-uri.js';
 
 /** In the order of the document, and what stands in for them behind it. */
 function outsideTrunks({ trunks, emergencyOutside }: Telephony): readonly TelephonyTrunk[] {

@@ -4,7 +4,7 @@
  */
 import type { NodeDocument } from '../schema/node.js';
 import type { Command, DirectorySpec, ServiceSpec } from '../services/service-spec.js';
-import { restartFolder } from '../restart-orders.js';
+import { restartFolder } from '../paths/restart-commands.js';
 import { RESTARTABLE } from '../schema/restartable.js';
 import { nftablesPath } from './nftables.js';
 import { sandboxLines } from './systemd-sandbox.js';
@@ -172,7 +172,7 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
   ];
 }
 
-/** These carry out what people order at the panel (restart-orders.ts). */
+/** These carry out what people order at the panel (restart-commands.ts). */
 export function renderRestartUnits(node: NodeDocument): readonly NamedUnit[] {
   const folder = restartFolder(node);
   // Whoever failed too often would be refused without reset-failed.

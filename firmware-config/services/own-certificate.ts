@@ -1,6 +1,6 @@
 /** Certificates of a node's own making, until the hospital puts one of its authority in their place. Pure. */
 import type { NodeDocument } from '../schema/node.js';
-import { getNode, type Site } from '../site-nodes.js';
+import { getNode, type Site } from '../derive/site-nodes.js';
 import type { Command } from './service-spec.js';
 
 export interface OwnCertificate {

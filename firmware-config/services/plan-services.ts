@@ -7,16 +7,16 @@
  * | full, alone at its place | redis-own, rqlited, rtpengine, sip-engine, node, admin |
  * | witness | rqlited |
  */
-import { findPartner, getNode, type Site } from '../site-nodes.js';
+import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { rqlitedArguments } from '../render/rqlited-arguments.js';
 import type { NodeDocument } from '../schema/node.js';
-import { liveStateFiles } from '../live-state-files.js';
-import { vrrpFiles, vrrpInstance } from '../vrrp-files.js';
-import { panelFiles } from '../panel-files.js';
-import { restartFolder } from '../restart-orders.js';
+import { liveStateFiles } from '../paths/live-state-files.js';
+import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
+import { panelFiles } from '../paths/panel-files.js';
+import { restartFolder } from '../paths/restart-commands.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
-import { refuseTwin } from './refuse-twin.js';
+import { refuseTwin } from './reject-duplicate-node.js';
 import {
   ADMIN_USER,
   COMMON,

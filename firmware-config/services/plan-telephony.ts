@@ -1,8 +1,8 @@
 /** The two processes that signal calls: the SIP engine, and the call control that is its application. Pure. */
-import { findPartner, type Site } from '../site-nodes.js';
+import { findPartner, type Site } from '../derive/site-nodes.js';
 import type { NodeDocument } from '../schema/node.js';
-import { liveStateFiles } from '../live-state-files.js';
-import { sipEngineFiles } from '../sip-engine-files.js';
+import { liveStateFiles } from '../paths/live-state-files.js';
+import { sipEngineFiles } from '../paths/sip-engine-files.js';
 import {
   ADMIN_USER,
   COMMON,

@@ -5,8 +5,8 @@
  * service addresses can be reached from there, and nothing but they can reach out.
  */
 import type { Clock } from '../../cluster/base/clock.js';
-import { overlap, parseSubnet } from '../../firmware-config/ipv4.js';
-import type { Site } from '../../firmware-config/site-nodes.js';
+import { overlap, parseSubnet } from '../../firmware-config/derive/ipv4.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
 import { opsErrors } from '../errors.js';
 import { applyBatch } from './box-network.js';
 import { BRIDGE, type BoxPlan } from './box-plan.js';

@@ -44,7 +44,7 @@ async function start(words: readonly string[]): Promise<void> {
   listenForStop();
   // Only here: a command to a running box shall be there at once, and these take longer to load than to use.
   const { exampleSite } = await import('../../firmware-config/defaults/example-site.js');
-  const { parseSite } = await import('../../firmware-config/parse-site.js');
+  const { parseSite } = await import('../../firmware-config/load/parse-site.js');
   const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');
   const { runStart } = await import('./command/run-start.js');
   const { RQLITED } = process.env;

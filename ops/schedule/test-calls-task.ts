@@ -2,7 +2,7 @@
 import type { Log } from '../../cluster/base/log.js';
 import type { Task } from './schedule.js';
 
-/** As call control tells it (appliance/test-calls.ts). */
+/** As call control tells it (appliance/call-control/diagnostics/test-calls.ts). */
 export interface DueTest {
   readonly number: string;
   readonly trunkId: string;

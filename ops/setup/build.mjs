@@ -68,10 +68,11 @@ function listSources(folder) {
   /** @type {unknown} */
   const parsed = JSON.parse(fs.readFileSync(join(folder, 'tsconfig.json'), 'utf8'));
   const settings = /** @type {{ include: string[], exclude?: string[] }} */ (parsed);
-  const excluded = (settings.exclude ?? []).map((area) => `${area}/`);
+  // Each exclusion is a folder; `*` matches one path segment.
+  const excluded = (settings.exclude ?? []).map((area) => new RegExp(`^${area.replaceAll('*', '[^/]+')}/`));
   return settings.include
     .flatMap((area) => listFiles(folder, area))
-    .filter((path) => !excluded.some((area) => path.startsWith(area)))
+    .filter((path) => !excluded.some((area) => area.test(path)))
     .filter((path) => /\.m?(ts|js)$/.test(path));
 }
 

@@ -10,11 +10,11 @@ const OUTPUT = 'artefacts/panel';
 const STAMP = `${OUTPUT}/.made`;
 /** What decides about the result: the pages import types from everywhere, and programs from these alone. */
 const FOLDERS = [
-  'web-admin/pages',
-  'web-admin/api',
-  'web-admin/identity',
-  'web-admin/live',
-  'web-admin/rules',
+  'web-admin/ui',
+  'web-admin/features',
+  'web-admin/auth/model',
+  'web-admin/http/model',
+  'web-admin/site-state/model',
   'firmware-config/schema',
 ];
 const FILES = ['package-lock.json', 'vite.config.mjs'];

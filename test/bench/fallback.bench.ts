@@ -3,8 +3,8 @@
  * Each trial: call control of a dies, then stands still, then that of both nodes; a carrier calls a meanwhile.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital } from '../support/box/large-hospital.js';
 import { clock, findHolders, SERVICE_ADDRESSES, SITE_NODES, until } from '../support/box/test-box.js';

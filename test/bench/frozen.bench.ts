@@ -4,7 +4,7 @@
  * comes back belongs to no time.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { BenchHospital, type Load, type Reports } from '../support/box/bench-hospital.js';
 import { largeHospital } from '../support/box/large-hospital.js';

@@ -3,8 +3,8 @@
  * it rings, and whether both hear each other. Each trial is ten callers within a second on each rung.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { staffSeat, withBenchBox } from '../support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '../support/box/hearing.js';
 import { largeHospital, largeSeats } from '../support/box/large-hospital.js';

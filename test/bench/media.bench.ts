@@ -1,6 +1,6 @@
 /** Calls that talk for minutes: what rtpengine loses of their packets, beside a stream that does not pass it. */
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { largeHospital, largeSeats, PASSWORD, PIN } from '../support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
 import { notYet, waitFor } from '../support/wait.js';

@@ -2,7 +2,7 @@
  * Five hundred phones are registered, as at every desk of a hospital: UDP, TCP and TLS, at both service addresses. A node dies:
  * how soon do phones ring that are called then, and how many more registrations come than usual?
  */
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital, largeSeats, PASSWORD, type LargeSeat } from '../support/box/large-hospital.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from '../support/box/test-box.js';

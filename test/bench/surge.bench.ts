@@ -5,8 +5,8 @@
  * will.
  */
 import { seededRng } from '../../cluster/base/rng.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
-import type { UaEvent } from '../../ops/lab/ua/ua-orders.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
+import type { UaEvent } from '../../ops/softphone/ua-commands.js';
 import { openCarriers, staffSeats, withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital } from '../support/box/large-hospital.js';
 import { clock, SITE_NODES } from '../support/box/test-box.js';

@@ -4,7 +4,7 @@
  * are counted by their sequence numbers, never by a clock.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '../support/box/hearing.js';
 import { clock, isEverythingInSync, SITE_NODES } from '../support/box/test-box.js';

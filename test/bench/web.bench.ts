@@ -2,7 +2,7 @@
  * The panel beside a busy hospital: how soon a page is there, how soon it shows what has happened, and how soon it
  * answers while calls come in. The calls are measured as well: a panel must not cost them anything.
  */
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { openCarriers, staffSeats, withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital } from '../support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES } from '../support/box/test-box.js';

@@ -1,6 +1,6 @@
 /** Who may do what, as people meet it in a browser: passkeys, and what takes two persons. Real nodes, no calls. */
 import type { CDPSession } from 'playwright-core';
-import type { ApprovalRecord } from '../../cluster/store/identity-port.js';
+import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 import { isStoreReady, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../support/browser/panel-browser.js';
 import { assert, spec } from '../support/spec.js';

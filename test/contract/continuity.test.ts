@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { ContinuityPort } from '../../appliance/sip-engine/continuity/continuity-port.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
-import { KeptCopy } from '../../cluster/live-state/kept-copy.js';
+import { KeptCopy } from '../../cluster/live-state/retained-replica.js';
 import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
 import { RedisContinuity, type RedisContinuityOptions } from '../../cluster/live-state/redis-continuity.js';
 import { FakeContinuity } from '../support/fakes/fake-continuity.js';

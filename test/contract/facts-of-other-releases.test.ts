@@ -5,14 +5,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readPastCalls, type PastCalls } from '../../appliance/adopt-calls.js';
-import { adoptCall } from '../../appliance/call/adopt-call.js';
-import type { CallState } from '../../appliance/call/call-types.js';
-import { readSeat } from '../../appliance/read-facts.js';
+import { readPastCalls, type PastCalls } from '../../appliance/call-control/failover/adopt-calls.js';
+import { adoptCall } from '../../appliance/call-control/calls/model/adopt-call.js';
+import type { CallState } from '../../appliance/call-control/calls/model/call-types.js';
+import { readSeat } from '../../appliance/call-control/replication/model/decode-live-state.js';
 import { parseDialogSnapshot, parseFlow } from '../../appliance/sip-engine/dialog/dialog-snapshot.js';
 import { parseTransactionRecord } from '../../appliance/sip-engine/transaction/transaction-record.js';
-import type { FactKind } from '../../cluster/live-state/live-facts-port.js';
-import { parseOwnershipFact } from '../../cluster/ownership/ownership-fact.js';
+import type { FactKind } from '../../cluster/live-state/live-records-port.js';
+import { parseOwnershipFact } from '../../cluster/ownership/ownership-record.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
 

@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { LdapSettings } from '../../firmware-config/schema/sign-in.js';
-import { LdapDirectory } from '../../web-admin/identity/ldap-directory.js';
+import { LdapDirectory } from '../../web-admin/auth/ldap-directory.js';
 import { FakeHouseDirectory } from '../support/panel/fake-house-directory.js';
 import { knowsItsPeople, takesNobodyElse } from '../support/panel/house-contract.js';
 import { startSlapd } from '../support/panel/slapd.js';

@@ -2,7 +2,7 @@
 import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
-import { OidcSignIn } from '../../web-admin/identity/oidc-sign-in.js';
+import { OidcSignIn } from '../../web-admin/auth/oidc-sign-in.js';
 import { PANEL_URL, startOidcHouse } from '../support/panel/oidc-house.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 

@@ -1,7 +1,7 @@
 /** Orders for a real rtpengine that is busy, stands still or dies. */
-import { DEADLINE_MS } from '../../appliance/media/ng-connection.js';
-import { NgPool } from '../../appliance/media/ng-pool.js';
-import { RtpengineMedia } from '../../appliance/media/rtpengine-media.js';
+import { DEADLINE_MS } from '../../appliance/call-control/media/ng-connection.js';
+import { NgPool } from '../../appliance/call-control/media/ng-pool.js';
+import { RtpengineMedia } from '../../appliance/call-control/media/rtpengine-media.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { openLog } from '../../cluster/base/log.js';

@@ -1,10 +1,10 @@
 /** What is done about call records that no call control looks after any more, in a real store. */
 import type { SqlValue } from '../../cluster/store/store-port.js';
-import type { CallRow } from '../../cluster/store/plan-call-statements.js';
+import type { CallRow } from '../../cluster/store/cdr/plan-call-statements.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
-import { planCallStatements } from '../../cluster/store/plan-call-statements.js';
-import { RqliteCallRecords } from '../../cluster/store/rqlite-call-records.js';
-import { RqliteRecordUpkeep } from '../../cluster/store/rqlite-record-upkeep.js';
+import { planCallStatements } from '../../cluster/store/cdr/plan-call-statements.js';
+import { RqliteCallRecords } from '../../cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteRecordUpkeep } from '../../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 

@@ -3,7 +3,7 @@
  * names: `WARDLINE_DAY=<seed>` plays that day alone, `WARDLINE_HARD=1` with it if it was a hard one; `WARDLINE_DAYS=<number>`
  * plays more of them.
  */
-import type { CallControl } from '../../appliance/call-control.js';
+import type { CallControl } from '../../appliance/call-control/call-control.js';
 import { seededRng } from '../../cluster/base/rng.js';
 import { PairDay, type PairDayOptions } from '../support/sim/pair-day.js';
 import { assert, spec } from '../support/spec.js';

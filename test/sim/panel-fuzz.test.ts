@@ -3,8 +3,8 @@
  * of the store there is one answer of that kind, and it is the right one: nothing could be saved, try again (503).
  */
 import { seededRng, type Rng } from '../../cluster/base/rng.js';
-import { CONTRACT, type ContractKey } from '../../web-admin/api/contract.js';
-import type { Endpoint } from '../../web-admin/api/endpoint.js';
+import { CONTRACT, type ContractKey } from '../../web-admin/http/contract.js';
+import type { Endpoint } from '../../web-admin/http/endpoint.js';
 import { ROLES } from '../../firmware-config/schema/roles.js';
 import { openPanel } from '../support/panel/open-panel.js';
 import { assert, spec } from '../support/spec.js';

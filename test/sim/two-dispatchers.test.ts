@@ -1,9 +1,13 @@
 /** The queues of both nodes with a link between them, seeded: messages are late, seats answer, refuse or are silent. */
-import type { DispatchEffect, DispatchEvent, DispatchState } from '../../appliance/queue/dispatch-types.js';
-import { isFree } from '../../appliance/queue/seat.js';
+import type {
+  DispatchEffect,
+  DispatchEvent,
+  DispatchState,
+} from '../../appliance/call-control/acd/model/dispatch-types.js';
+import { isFree } from '../../appliance/call-control/acd/model/seat.js';
 import type { Rng } from '../../cluster/base/rng.js';
 import { assert, spec } from '../support/spec.js';
-import { department, QueueBench } from '../unit/appliance/queue/queue-bench.js';
+import { department, QueueBench } from '../unit/appliance/call-control/acd/model/queue-bench.js';
 
 const SEATS = 30;
 const NODES = ['a', 'b'] as const;
@@ -15,7 +19,7 @@ interface Letter {
   readonly event: DispatchEvent;
 }
 
-/** As the executor does it (dispatcher.ts, partner.ts): outcomes of seats first, then facts, then questions. */
+/** As the executor does it (acd.ts, partner-sync.ts): outcomes of seats first, then facts, then questions. */
 class Pair {
   readonly rng: Rng;
   readonly benches: Readonly<Record<NodeId, QueueBench>>;

@@ -1,10 +1,10 @@
 /** The demonstration hospital's telephony and routing, checked. */
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../firmware-config/parse-routing.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
+import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallDocuments } from '../../firmware-config/render/render-node.js';
-import type { Site } from '../../firmware-config/site-nodes.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
 
 /** @param isAllDay every department is open now, whatever the clock says */
 export function parseExampleCalls(site: Site, isAllDay = false): CallDocuments {

@@ -1,16 +1,16 @@
 /**
- * Far more people call than can be served: the queues of one or two nodes, as they run in the product (dispatcher.ts), on a
+ * Far more people call than can be served: the queues of one or two nodes, as they run in the product (acd.ts), on a
  * fake clock. Seats answer at once and talk for exponential times; callers and the partner's messages take no time.
  */
-import { Dispatcher } from '../../appliance/dispatcher.js';
-import { eventOf } from '../../appliance/partner.js';
+import { Dispatcher } from '../../appliance/call-control/acd/acd.js';
+import { eventOf } from '../../appliance/call-control/replication/partner-sync.js';
 import {
   DEFAULT_DISPATCH,
   type DepartmentSettings,
   type DispatchSettings,
-} from '../../appliance/queue/dispatch-settings.js';
-import type { DispatchEffect } from '../../appliance/queue/dispatch-types.js';
-import type { SeatState } from '../../appliance/queue/seat.js';
+} from '../../appliance/call-control/acd/model/dispatch-settings.js';
+import type { DispatchEffect } from '../../appliance/call-control/acd/model/dispatch-types.js';
+import type { SeatState } from '../../appliance/call-control/acd/model/seat.js';
 import { FakeClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { Rng } from '../../cluster/base/rng.js';

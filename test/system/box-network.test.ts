@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { RealClock } from '../../cluster/base/clock.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { BoxNetwork } from '../../ops/lab/box-network.js';
 import { getSpace, planBox } from '../../ops/lab/box-plan.js';
 import { claimBox, releaseBox } from '../../ops/lab/leftovers.js';

@@ -1,5 +1,5 @@
 /** How good a call was, as its record has it: phones and carrier report by RTCP, the media relay reads along. */
-import type { AgentOrder } from '../../ops/lab/ua/ua-orders.js';
+import type { AgentOrder } from '../../ops/softphone/ua-commands.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';

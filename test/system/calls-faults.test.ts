@@ -1,5 +1,5 @@
 /** Calls while parts of the house are ill: whoever talks goes on, whoever calls is served. */
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { clock, makeTestBox, type SiteNodeId } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';

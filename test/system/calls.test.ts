@@ -1,8 +1,8 @@
 /** Calls as patients and call-takers have them: every party sends a tone of its own, and is asked whom it hears. */
 import { readFile } from 'node:fs/promises';
 import { examplePassword } from '../../firmware-config/defaults/example-telephony.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { assert, assertRejects, spec } from '../support/spec.js';

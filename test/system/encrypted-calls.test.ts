@@ -3,9 +3,9 @@
  * when packets have been counted past the end of their numbers and the phone cannot be reached.
  */
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { relayDatabaseOf } from '../../firmware-config/site-nodes.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { relayDatabaseOf } from '../../firmware-config/derive/site-nodes.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import {
   askRedis,
@@ -124,7 +124,7 @@ spec('a call that one party encrypts', { deadlineMs: 120_000 }, (it, before) => 
     await isCopied('a', 'b');
     const before = await look();
     const isBack = new Set<string>();
-    // Both have just spoken: by themselves they would notice after ten seconds (ops/lab/ua/sip-wire.ts).
+    // Both have just spoken: by themselves they would notice after ten seconds (ops/softphone/sip-wire.ts).
     for (const { extension } of [phone, tcp]) await lab.phones.register(extension);
     // The partner hears each second who is connected (cluster/ownership/stranded-connections.ts).
     await clock.sleep(1500);

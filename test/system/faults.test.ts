@@ -5,7 +5,7 @@ import { Box } from '../../ops/lab/box.js';
 import { getSpace } from '../../ops/lab/box-plan.js';
 import { diesWithParent, inNamespace } from '../../ops/lab/shell.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { PingWatch, longestSilenceMs } from '../support/box/ping-watch.js';
 import { StoreWriter } from '../support/box/store-writer.js';
 import {

@@ -1,6 +1,6 @@
 /** Why a caller is not on the line any more: he has hung up, or his line was cut, and then he is called back. */
-import type { LegEvent, SignallingListener } from '../../appliance/call/signalling-port.js';
-import { DrachtioSignalling } from '../../appliance/signalling/drachtio-signalling.js';
+import type { LegEvent, SignallingListener } from '../../appliance/call-control/ports/signalling-port.js';
+import { DrachtioSignalling } from '../../appliance/call-control/signalling/drachtio-signalling.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import { EngineProcess } from '../support/sip/engine-process.js';

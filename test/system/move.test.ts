@@ -1,5 +1,5 @@
 /** A service address moves with its calls, back again, and away by a death: nobody who talks or waits is lost. */
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { isEverythingInSync, makeTestBox, type SiteNodeId } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';

@@ -5,10 +5,10 @@
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { examplePin, exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../firmware-config/parse-routing.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';
 import { PanelClient } from '../support/panel/panel-client.js';

@@ -1,5 +1,5 @@
 /** Routing rules that people change while the site runs. */
-import type { DryRunStatus } from '../../appliance/routing-dry-run.js';
+import type { DryRunStatus } from '../../appliance/call-control/config/routing-dry-run.js';
 import { CallLab, isOver, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';
 import { assert, assertRejects, spec } from '../support/spec.js';

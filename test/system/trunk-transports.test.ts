@@ -5,8 +5,8 @@
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallDocuments } from '../../firmware-config/render/render-node.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '../support/box/test-box.js';

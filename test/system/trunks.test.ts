@@ -5,10 +5,10 @@
 import { chmod, writeFile } from 'node:fs/promises';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
-import type { CarrierRegistration } from '../../ops/lab/ua/carrier-registrar.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
+import type { CarrierRegistration } from '../../ops/softphone/carrier-registrar.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, type TestBox } from '../support/box/test-box.js';
 import { parseExampleCalls } from '../support/example-calls.js';

@@ -1,5 +1,5 @@
 /** One department on two nodes: callers, seats and what is dialled come in at either, and it makes no difference. */
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { largeHospital, largeSeats, PASSWORD, PIN, type LargeSeat } from '../support/box/large-hospital.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';

@@ -7,10 +7,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
-import type { HostPort } from '../../ops/lab/ua/sip-wire.js';
-import type { CallProgress, CallReport } from '../../ops/lab/ua/ua-call.js';
-import { UaFarm } from '../../ops/lab/ua/ua-farm.js';
-import type { AgentOrder, UaEvent } from '../../ops/lab/ua/ua-orders.js';
+import type { HostPort } from '../../ops/softphone/sip-wire.js';
+import type { CallProgress, CallReport } from '../../ops/softphone/ua-call.js';
+import { UaFarm } from '../../ops/softphone/ua-farm.js';
+import type { AgentOrder, UaEvent } from '../../ops/softphone/ua-commands.js';
 import { RawDialog } from '../support/sip/raw-dialog.js';
 import { RawSipPeer, type ReceivedSip } from '../support/sip/raw-sip-peer.js';
 import {

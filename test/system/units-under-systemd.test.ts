@@ -4,9 +4,9 @@
  */
 import { RealClock } from '../../cluster/base/clock.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { liveStateFiles } from '../../firmware-config/live-state-files.js';
-import { parseNode } from '../../firmware-config/parse-node.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
+import { liveStateFiles } from '../../firmware-config/paths/live-state-files.js';
+import { parseNode } from '../../firmware-config/load/parse-node.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { renderNode, type RenderedFile } from '../../firmware-config/render/render-node.js';
 import { renderSystem } from '../../firmware-config/render/render-system.js';
 import {

@@ -1,5 +1,5 @@
 /** Lamps at desk phones: who of the colleagues is in a call, and whether somebody waits to be called back. */
-import type { ToldNotice } from '../../ops/lab/ua/ua-subscription.js';
+import type { ToldNotice } from '../../ops/softphone/ua-subscription.js';
 import { CallLab, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';

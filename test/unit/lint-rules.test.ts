@@ -12,7 +12,7 @@ import { projectRoot } from '../support/project-files.js';
 
 /** Lines that end in `// !rule` must be reported by that rule. */
 const FILES: Readonly<Record<string, string>> = {
-  'appliance/queue/dropped-promises.ts': `
+  'appliance/call-control/acd/model/dropped-promises.ts': `
 import type { EventEmitter } from 'node:events';
 declare function hangUp(call: string): Promise<void>;
 declare const calls: string[];
@@ -46,7 +46,7 @@ export async function nothing(): Promise<number> {
   return await 1; // !@typescript-eslint/await-thenable
 }
 `,
-  'appliance/queue/states.ts': `
+  'appliance/call-control/acd/model/states.ts': `
 type State = 'idle' | 'ringing' | 'talking';
 export function sentence(state: State): string {
   switch (state) { // !@typescript-eslint/switch-exhaustiveness-check
@@ -62,7 +62,7 @@ export function loose(value: any): unknown { // !@typescript-eslint/no-explicit-
   return value.call; // !@typescript-eslint/no-unsafe-member-access
 }
 `,
-  'appliance/queue/machine.ts': `
+  'appliance/call-control/acd/model/machine.ts': `
 import { setTimeout as pause } from 'node:timers/promises'; // !no-restricted-imports
 import { env } from 'node:process'; // !no-restricted-imports
 export const wall = Date.now(); // !no-restricted-properties

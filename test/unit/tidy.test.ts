@@ -39,7 +39,7 @@ const CATALOGUE =
   "export const e = defineErrors({ DISK_FULL: { message: 'm', action: 'a', retryable: true } });";
 const DRAWING = '/**\n * Idle -> Ringing\n *   Ringing -> Talking\n */\nexport const x = 1;\n';
 const MATRIX =
-  "import { x } from '../../../appliance/call/call-state.js'; it('the whole matrix is decided');";
+  "import { x } from '../../../appliance/call-control/calls/model/call-state.js'; it('the whole matrix is decided');";
 const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
@@ -80,19 +80,25 @@ const CHECKS: readonly Check[] = [
   {
     sentence: 'every state machine has a drawing and a matrix test',
     check: findStateMachineProblems,
-    clean: { 'appliance/call/call-state.ts': DRAWING, 'test/unit/call/call-state.test.ts': MATRIX },
+    clean: {
+      'appliance/call-control/calls/model/call-state.ts': DRAWING,
+      'test/unit/call/call-state.test.ts': MATRIX,
+    },
     broken: [
       [
         /has no drawing/,
         {
-          'appliance/call/call-state.ts': '// one -> two\nconst arrow = () => 1;',
+          'appliance/call-control/calls/model/call-state.ts': '// one -> two\nconst arrow = () => 1;',
           'test/unit/call-state.test.ts': MATRIX,
         },
       ],
-      [/has no matrix test/, { 'appliance/call/call-state.ts': DRAWING }],
+      [/has no matrix test/, { 'appliance/call-control/calls/model/call-state.ts': DRAWING }],
       [
         /has no matrix test/,
-        { 'appliance/call/call-state.ts': DRAWING, 'test/unit/call-state.test.ts': "it('works')" },
+        {
+          'appliance/call-control/calls/model/call-state.ts': DRAWING,
+          'test/unit/call-state.test.ts': "it('works')",
+        },
       ],
     ],
   },

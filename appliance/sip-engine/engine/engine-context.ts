@@ -18,10 +18,10 @@ import { createBranchSource } from '../transaction/transaction-key.js';
 import type { TransactionLayer } from '../transaction/transaction-layer.js';
 import type { Wire } from '../transaction/transaction-port.js';
 import type { SipFlow } from '../transport/sip-flow.js';
-import type { CallRecords } from './call-records.js';
+import type { CallRecords } from './cdr-events.js';
 import type { LocalIdentities } from './local-identity.js';
-import type { OutboundRoutes } from './outbound-routes.js';
-import type { RelayMark } from './relay-mark.js';
+import type { OutboundRoutes } from './uac/outbound-routes.js';
+import type { RelayMark } from './uas/relay-mark.js';
 
 export type ServerTx = ServerTransaction<SipMessage, SipFlow>;
 export type ClientTx = ClientTransaction<SipMessage, SipFlow>;

@@ -28,15 +28,15 @@ import { TransactionLayer, type TransactionCounts } from '../transaction/transac
 import type { Transaction, TransactionUser, Wire } from '../transaction/transaction-port.js';
 import type { TransactionSettings } from '../transaction/transaction-step.js';
 import type { SipFlow } from '../transport/sip-flow.js';
-import { CallRecords } from './call-records.js';
-import { ClientAcks } from './client-acks.js';
-import { ClientRequests } from './client-requests.js';
-import { ClientResponses } from './client-responses.js';
-import { DialogCommands } from './dialog-commands.js';
-import { DialogKeeper } from './dialog-keeper.js';
-import { DialogRoutes } from './dialog-routes.js';
-import { EngineRequests } from './engine-requests.js';
-import { RequestPlanner } from './request-planner.js';
+import { CallRecords } from './cdr-events.js';
+import { ClientAcks } from './uac/client-acks.js';
+import { ClientRequests } from './uac/client-requests.js';
+import { ClientResponses } from './uac/client-responses.js';
+import { DialogCommands } from './dialogs/dialog-commands.js';
+import { DialogKeeper } from './dialogs/dialog-keeper.js';
+import { DialogRoutes } from './dialogs/dialog-routes.js';
+import { EngineRequests } from './uac/engine-requests.js';
+import { RequestPlanner } from './uac/request-planner.js';
 import {
   EngineNames,
   type Arrival,
@@ -46,13 +46,13 @@ import {
 } from './engine-context.js';
 import type { LocalIdentities } from './local-identity.js';
 import { makeMessageAccess, parseOwnMessage } from './message-access.js';
-import { OutboundRoutes, type FlowSource, type OutboundRoutesOptions } from './outbound-routes.js';
-import { RelayMark } from './relay-mark.js';
-import { refuseStateless, responseFlow } from './refuse-stateless.js';
-import { ServerAnswers } from './server-answers.js';
-import type { Gatekeeper } from './new-requests.js';
-import { ServerRequests } from './server-requests.js';
-import { Takeover, type TakeoverReport } from './takeover.js';
+import { OutboundRoutes, type FlowSource, type OutboundRoutesOptions } from './uac/outbound-routes.js';
+import { RelayMark } from './uas/relay-mark.js';
+import { refuseStateless, responseFlow } from './uas/reject-stateless.js';
+import { ServerAnswers } from './uas/server-answers.js';
+import type { Gatekeeper } from './uas/new-requests.js';
+import { ServerRequests } from './uas/server-requests.js';
+import { Takeover, type TakeoverReport } from './takeover/takeover.js';
 
 export interface SipEngineOptions {
   readonly clock: Clock;

@@ -4,11 +4,11 @@
  */
 import { writeProxyDone, writeProxyResponse } from '../control/control-reply.js';
 import type { ApplicationHeader } from '../engine/application-message.js';
-import { buildResponse } from '../engine/build-response.js';
+import { buildResponse } from '../engine/uas/build-response.js';
 import { arrivalMeta, type Arrival, type ClientTx, type EngineContext } from '../engine/engine-context.js';
 import { viaValue } from '../engine/local-identity.js';
 import { makeCancel } from '../engine/message-access.js';
-import type { RequestProxy, ServerRequest } from '../engine/server-request.js';
+import type { RequestProxy, ServerRequest } from '../engine/uas/server-request.js';
 import { canonicalText } from '../message/canonical-text.js';
 import { parseSipMessage } from '../message/parse-sip-message.js';
 import { reasonPhrase } from '../message/reason-phrases.js';

@@ -5,9 +5,9 @@ import { invalidRequestUriText, unknownProxyText } from '../control/control-text
 import { parseApplicationMessage } from '../engine/application-message.js';
 import type { Arrival, ClientTx, EngineApplication, EngineContext } from '../engine/engine-context.js';
 import { wireHeaders } from '../engine/header-rules.js';
-import type { ServerRequest } from '../engine/server-request.js';
-import type { ProxyPlan } from '../engine/new-requests.js';
-import type { ServerRequests } from '../engine/server-requests.js';
+import type { ServerRequest } from '../engine/uas/server-request.js';
+import type { ProxyPlan } from '../engine/uas/new-requests.js';
+import type { ServerRequests } from '../engine/uas/server-requests.js';
 import type { SipMessage } from '../message/sip-message.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 import { isOurUri, isTarget } from './forwarded-message.js';

@@ -5,7 +5,7 @@
  * Invariants: only what carries our proof in its Route is forwarded (proxy-key.ts), everything else is treated as if
  * this class were not there; a response goes only where its request came from; nothing is sent in a circle.
  */
-import { buildResponse } from '../engine/build-response.js';
+import { buildResponse } from '../engine/uas/build-response.js';
 import type { EngineContext } from '../engine/engine-context.js';
 import { viaValue } from '../engine/local-identity.js';
 import { plainAddress } from '../message/ip-address.js';

@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { get } from 'node:https';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { serveRpc, type RpcServer } from '../../../cluster/base/local-rpc.js';
-import type { Site } from '../../../firmware-config/site-nodes.js';
+import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';

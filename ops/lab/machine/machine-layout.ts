@@ -4,7 +4,7 @@
  */
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import type { NodeDocument } from '../../../firmware-config/schema/node.js';
-import type { Site } from '../../../firmware-config/site-nodes.js';
+import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 
 /** Checked on the host. */
 export interface MachineDocuments {

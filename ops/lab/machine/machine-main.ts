@@ -8,7 +8,7 @@ import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
 import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
-import { restartFolder } from '../../../firmware-config/restart-orders.js';
+import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
 import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';

@@ -7,8 +7,8 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../box.js';
 import { getSpace } from '../box-plan.js';
-import type { CallReport } from '../ua/ua-call.js';
-import { UaFarm } from '../ua/ua-farm.js';
+import type { CallReport } from '../../softphone/ua-call.js';
+import { UaFarm } from '../../softphone/ua-farm.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
 

@@ -2,8 +2,8 @@
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
-import { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
-import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
+import { UaFarm } from '../../../ops/softphone/ua-farm.js';
+import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
 import { waitFor } from '../wait.js';
 import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES, SITE_NODES } from './test-box.js';

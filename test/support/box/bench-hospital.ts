@@ -1,6 +1,6 @@
 /** Many short calls through trunk, queue and seat, over both nodes at a steady rate, in which nobody speaks. */
-import type { CallReport } from '../../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import { openCarriers, staffSeats } from './bench-box.js';
 import { clock } from './test-box.js';
 

@@ -2,9 +2,9 @@
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
-import type { CallReport } from '../../../ops/lab/ua/ua-call.js';
-import { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
-import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
+import type { CallReport } from '../../../ops/softphone/ua-call.js';
+import { UaFarm } from '../../../ops/softphone/ua-farm.js';
+import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, type Sound, untilHeard } from './hearing.js';

@@ -1,6 +1,6 @@
 /** Who hears whom: each party sends a tone of its own, and music has none as high. */
-import type { CallReport } from '../../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import { notYet, waitFor } from '../wait.js';
 
 export const CARRIER_HZ = 900;

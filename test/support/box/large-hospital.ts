@@ -2,11 +2,11 @@
 import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../firmware-config/parse-routing.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/parse-telephony.js';
+import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import { hashPin, makeHa1 } from '../../../firmware-config/telephony-secrets.js';
+import { hashPin, makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
 import type { SiteNodeId } from './test-box.js';
 
 export interface LargeSeat {

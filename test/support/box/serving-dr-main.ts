@@ -1,11 +1,11 @@
 /** Answers in the place of node d of the box as a DR site that has been promoted. */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
-import { answerNodes } from '../../../cluster/standing/dr-answer.js';
+import { answerNodes } from '../../../cluster/site-role/dr-answer.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import { getNode } from '../../../firmware-config/site-nodes.js';
-import { makeLiveStatePassword } from '../../../firmware-config/telephony-secrets.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { getNode } from '../../../firmware-config/derive/site-nodes.js';
+import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { parseExampleCalls } from '../example-calls.js';
 
 const site = parseSite(exampleSite());

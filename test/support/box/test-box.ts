@@ -2,9 +2,9 @@
 import { RealClock } from '../../../cluster/base/clock.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import { makeLiveStatePassword } from '../../../firmware-config/telephony-secrets.js';
+import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { Box } from '../../../ops/lab/box.js';
 import { findRqlited } from '../../../ops/lab/find-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';

@@ -3,9 +3,9 @@
  * log in once, patients that are told apart by their numbers.
  */
 import type { Box } from '../../../ops/lab/box.js';
-import type { CallReport } from '../../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../../ops/lab/ua/ua-farm.js';
-import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
+import type { CallReport } from '../../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
+import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, SEAT_HZ, untilHeard } from './hearing.js';

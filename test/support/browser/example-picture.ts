@@ -1,6 +1,11 @@
 /** The live picture of a hospital in its ordinary night, for pages that are tried without a site. */
-import type { Directory } from '../../../web-admin/live/directory.js';
-import type { Alarm, LivePicture, PictureNode, PictureSeat } from '../../../web-admin/live/picture.js';
+import type { Directory } from '../../../web-admin/site-state/directory.js';
+import type {
+  Alarm,
+  LivePicture,
+  PictureNode,
+  PictureSeat,
+} from '../../../web-admin/site-state/site-snapshot.js';
 
 const DEPARTMENTS = [
   ['emergency', '急诊', 'Emergency'],

@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
-import type { LivePicture } from '../../../web-admin/live/picture.js';
+import type { LivePicture } from '../../../web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { EXAMPLE_DIRECTORY, examplePicture } from './example-picture.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/identity/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import { findEndpoint, findMisfits } from '../panel/find-misfits.js';
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';

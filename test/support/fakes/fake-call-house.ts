@@ -1,6 +1,6 @@
 /** What a call at work asks of the house and of SIP, when nothing comes of it: tests say only what they need. */
-import type { SignallingPort } from '../../../appliance/call/signalling-port.js';
-import type { CallHouse } from '../../../appliance/running-call.js';
+import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
+import type { CallHouse } from '../../../appliance/call-control/calls/call-session.js';
 
 export const quietSignalling: SignallingPort = {
   ringBack: () => undefined,

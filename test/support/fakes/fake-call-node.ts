@@ -2,18 +2,22 @@
  * Call control of a node whose SIP, relay and live state are in the hands of the test: what it asks of SIP is written down, and
  * nobody answers by himself. Two of them can be partners.
  */
-import { CallControl } from '../../../appliance/call-control.js';
-import type { MediaPort } from '../../../appliance/call/media-port.js';
-import type { Notice, ReplacedDialog, SignallingPort } from '../../../appliance/call/signalling-port.js';
-import { mediaErrors } from '../../../appliance/media/errors.js';
-import type { PartnerMessage } from '../../../appliance/partner-messages.js';
-import { PromptFiles } from '../../../appliance/prompt-files.js';
+import { CallControl } from '../../../appliance/call-control/call-control.js';
+import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
+import type {
+  Notice,
+  ReplacedDialog,
+  SignallingPort,
+} from '../../../appliance/call-control/ports/signalling-port.js';
+import { mediaErrors } from '../../../appliance/call-control/media/errors.js';
+import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
+import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
 import type { FakeClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { seededRng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { dispatchSettingsOf } from '../../../firmware-config/dispatch-settings.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
+import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { FakeLiveFacts } from './fake-live-facts.js';
 

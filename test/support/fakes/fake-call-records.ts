@@ -8,8 +8,8 @@ import type {
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
-} from '../../../cluster/store/call-record-port.js';
-import type { CallbackReadPort } from '../../../cluster/store/callback-read-port.js';
+} from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
 import {
   PLACING_STEPS,
   type CallFilter,
@@ -21,7 +21,7 @@ import {
   type RecordedStep,
   type RecordedTrigger,
   type TriggerFilter,
-} from '../../../cluster/store/call-record-read-port.js';
+} from '../../../cluster/store/cdr/cdr-read-port.js';
 
 const UNKNOWN = {
   department: null,

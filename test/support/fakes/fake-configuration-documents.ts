@@ -4,7 +4,7 @@ import type {
   ConfigurationDocumentsPort,
   DocumentVersion,
   StoredDocument,
-} from '../../../cluster/store/configuration-documents-port.js';
+} from '../../../cluster/store/config/config-versions-port.js';
 
 export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
   isAway = false;

@@ -4,7 +4,7 @@ import {
   type FactKind,
   type LiveFactsPort,
   type LiveFactsStatus,
-} from '../../../cluster/live-state/live-facts-port.js';
+} from '../../../cluster/live-state/live-records-port.js';
 
 export class FakeLiveFacts implements LiveFactsPort {
   readonly #texts = new Map<string, string>();

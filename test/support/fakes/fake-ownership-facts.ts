@@ -1,6 +1,6 @@
 /** Two partners' facts in memory, under the same contract as the live state (test/contract/ownership-facts.test.ts). */
 import { clusterErrors } from '../../../cluster/errors.js';
-import type { OwnershipFactsPort } from '../../../cluster/ownership/ownership-facts-port.js';
+import type { OwnershipFactsPort } from '../../../cluster/ownership/ownership-records-port.js';
 
 export class FakeOwnershipFacts implements OwnershipFactsPort {
   readonly #own = new Map<string, string>();

@@ -1,6 +1,6 @@
 /** The people of the directory in memory; away when it is told to be. */
 import { panelErrors } from '../../../web-admin/errors.js';
-import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/identity/house-port.js';
+import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/auth/enterprise-port.js';
 import { HOUSE_GROUPS, HOUSE_PEOPLE } from './house-contract.js';
 
 export class FakeHouseDirectory implements HouseDirectoryPort {

@@ -11,8 +11,8 @@ import type {
   IdentityPort,
   PanelNodeRecord,
   Revocation,
-} from '../../../cluster/store/identity-port.js';
-import { mergeApprovals } from '../../../web-admin/identity/identity-book.js';
+} from '../../../cluster/store/identity/identity-port.js';
+import { mergeApprovals } from '../../../web-admin/auth/identity-cache.js';
 
 export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
   isAway = false;

@@ -1,8 +1,8 @@
 /** What an answer of the panel has that its description has not, or the other way round. */
 import type { TSchema } from 'typebox';
-import { checkAgainstSchema } from '../../../firmware-config/check-schema.js';
-import { CONTRACT, type ContractKey } from '../../../web-admin/api/contract.js';
-import type { Endpoint } from '../../../web-admin/api/endpoint.js';
+import { checkAgainstSchema } from '../../../firmware-config/validate/check-schema.js';
+import { CONTRACT, type ContractKey } from '../../../web-admin/http/contract.js';
+import type { Endpoint } from '../../../web-admin/http/endpoint.js';
 
 /** With every object closed: a field that is not described is one that nobody can rely on. */
 function closed(schema: unknown): unknown {

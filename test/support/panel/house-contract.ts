@@ -1,5 +1,5 @@
 /** What every directory of people keeps to: the real one, and the fake of unit tests. Both have the same people. */
-import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/identity/house-port.js';
+import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/auth/enterprise-port.js';
 import { assert } from '../spec.js';
 
 export const HOUSE_PEOPLE = [

@@ -9,22 +9,22 @@ import type {
   CallHistory,
   CallRecord,
   CallRecordReadPort,
-} from '../../../cluster/store/call-record-read-port.js';
-import type { AccountRecord } from '../../../cluster/store/identity-port.js';
+} from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import type { Site } from '../../../firmware-config/site-nodes.js';
-import { IdentityBook } from '../../../web-admin/identity/identity-book.js';
-import { Identity, type House } from '../../../web-admin/identity/identity.js';
-import type { PasskeysPort } from '../../../web-admin/identity/passkeys.js';
-import type { PasswordsPort } from '../../../web-admin/identity/passwords.js';
-import { SessionTokens } from '../../../web-admin/identity/session-tokens.js';
-import { LiveWatch, type OrdersPort, type PeersPort } from '../../../web-admin/live/live-watch.js';
-import type { NodeSnapshot } from '../../../web-admin/live/node-snapshot.js';
-import type { PromptsPort } from '../../../web-admin/prompts/prompt-port.js';
-import { PublicKeys } from '../../../web-admin/panel-keys.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import { IdentityBook } from '../../../web-admin/auth/identity-cache.js';
+import { Identity, type House } from '../../../web-admin/auth/identity.js';
+import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
+import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
+import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
+import { LiveWatch, type OrdersPort, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
+import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
+import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
+import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
 import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
-import type { NodeStatus, StatusSourcePort } from '../../../web-admin/status-source.js';
+import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 
 export const NODE = { id: 'a', place: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };

@@ -1,7 +1,7 @@
 /** A passkey without a device (WebAuthn level 2, sections 6.1 and 7): a key that signs what a browser would have signed. */
 import { createHash, createSign, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
-import type { Place } from '../../../web-admin/identity/passkeys.js';
+import type { Place } from '../../../web-admin/auth/passkeys.js';
 
 const PRESENT = 0x01;
 const VERIFIED = 0x04;

@@ -1,6 +1,6 @@
 /** Speaks as the pages do, without a page. */
-import type { TextKey } from '../../../web-admin/pages/base/texts-zh.js';
-import type { Speech } from '../../../web-admin/rules/tell-call.js';
+import type { TextKey } from '../../../web-admin/ui/texts-zh.js';
+import type { Speech } from '../../../web-admin/features/calls/model/describe-call.js';
 
 /** @param names of departments, seats and call-takers, by their ids */
 export function speakIn(

@@ -1,5 +1,5 @@
 /** What a browser does with a panel without a network: it sends what it has been given, and keeps the cookies. */
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/identity/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { OpenedPanel } from './open-panel.js';
 
 export interface Answer {

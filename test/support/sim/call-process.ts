@@ -1,16 +1,16 @@
-/** Call control of one node with everything of the product that decides, in the order of appliance/main.ts. */
-import { adoptCalls } from '../../../appliance/adopt-calls.js';
-import { CallControl, type CallObserver } from '../../../appliance/call-control.js';
-import type { MediaLeg, MediaPort } from '../../../appliance/call/media-port.js';
-import type { Holding } from '../../../appliance/own-generation.js';
-import { closeLeftOver, restoreFacts } from '../../../appliance/past-process.js';
-import type { PartnerLink } from '../../../appliance/partner.js';
-import { PromptFiles } from '../../../appliance/prompt-files.js';
-import { Takeover, type EnginePort } from '../../../appliance/takeover.js';
+/** Call control of one node with everything of the product that decides, in the order of appliance/call-control/main.ts. */
+import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
+import { CallControl, type CallObserver } from '../../../appliance/call-control/call-control.js';
+import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
+import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
+import { closeLeftOver, restoreFacts } from '../../../appliance/call-control/failover/restart-recovery.js';
+import type { PartnerLink } from '../../../appliance/call-control/replication/partner-sync.js';
+import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
+import { Takeover, type EnginePort } from '../../../appliance/call-control/failover/takeover.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-facts-port.js';
-import { dispatchSettingsOf } from '../../../firmware-config/dispatch-settings.js';
+import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import type { ProcessClock } from './process-clock.js';
 import type { SignallingModel } from './sip-model.js';

@@ -1,7 +1,7 @@
 /** The connection between the two call controls (node-link.ts): in order, or lost as a whole. */
 import type { FakeClock } from '../../../cluster/base/clock.js';
 import { BEAT_MS, SILENT_MS_MAX } from '../../../cluster/node-link/node-link.js';
-import type { PartnerMessage } from '../../../appliance/partner-messages.js';
+import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
 
 /** One end of it. Everything is told by the clock of its process. */
 export interface LinkEnd {

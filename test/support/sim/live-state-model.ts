@@ -1,9 +1,9 @@
 /** Redis of one node, and the replica of it at the partner, which is a moment behind. */
 import type { FakeClock } from '../../../cluster/base/clock.js';
-import type { FactKind, LiveFactsPort } from '../../../cluster/live-state/live-facts-port.js';
+import type { FactKind, LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { ProcessClock } from './process-clock.js';
 
-/** Changes are gathered, written and replicated (redis-live-facts.ts). */
+/** Changes are gathered, written and replicated (redis-live-records.ts). */
 const GATHER_MS = 5;
 const REPLICATION_MS = 1;
 

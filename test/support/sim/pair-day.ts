@@ -2,11 +2,11 @@
  * Some seconds at a hospital with two nodes: patients call, wait and talk, call-takers answer, refuse or do not hear it,
  * and things fail. Then all is healed, and whoever still waits is served.
  */
-import { openSeat } from '../../../appliance/call/call-taker-state.js';
-import type { CallControl } from '../../../appliance/call-control.js';
+import { openSeat } from '../../../appliance/call-control/agents/model/agent-state.js';
+import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { NODES, PairModel, type Cut, type NodeId } from './pair-model.js';

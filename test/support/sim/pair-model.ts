@@ -2,11 +2,11 @@
  * A site of two nodes on one fake clock: who holds the addresses, live state, SIP and the link between the call controls
  * are models, everything that decides about calls is the product's own. Faults are done to it from outside.
  */
-import type { CallControl, CallObserver } from '../../../appliance/call-control.js';
+import type { CallControl, CallObserver } from '../../../appliance/call-control/call-control.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import type { Holding } from '../../../appliance/own-generation.js';
+import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
 import { CallProcess, type RelayModel } from './call-process.js';
 import { LinkModel } from './link-model.js';
 import { LiveStateModel } from './live-state-model.js';

@@ -11,7 +11,7 @@ import type {
   ProbeAnswer,
   SignallingListener,
   SignallingPort,
-} from '../../../appliance/call/signalling-port.js';
+} from '../../../appliance/call-control/ports/signalling-port.js';
 import type { LiveStateModel } from './live-state-model.js';
 import type { ProcessClock } from './process-clock.js';
 

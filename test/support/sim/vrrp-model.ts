@@ -11,7 +11,7 @@ import {
   type OwnershipState,
   type OwnershipView,
 } from '../../../cluster/ownership/ownership-state.js';
-import type { OwnershipFact } from '../../../cluster/ownership/ownership-fact.js';
+import type { OwnershipFact } from '../../../cluster/ownership/ownership-record.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 
 const DOWN_MS = 100;

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { callRpc } from '../../../cluster/base/local-rpc.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { BoxNetwork } from '../../../ops/lab/box-network.js';
 import { getSpace, NODE_INTERFACE, planBox } from '../../../ops/lab/box-plan.js';
 import { claimBox, releaseBox } from '../../../ops/lab/leftovers.js';

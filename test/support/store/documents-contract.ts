@@ -1,5 +1,5 @@
 /** What every store of configuration documents keeps to: the real one, and the fake of unit tests. */
-import type { ConfigurationDocumentsPort } from '../../../cluster/store/configuration-documents-port.js';
+import type { ConfigurationDocumentsPort } from '../../../cluster/store/config/config-versions-port.js';
 import { assert, assertRejects } from '../spec.js';
 
 /** @param documents without any document */

@@ -5,9 +5,12 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import { BatchingWriter } from '../../../cluster/store/batching-writer.js';
 import { DiskJournalFiles } from '../../../cluster/store/journal-files.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { OutboxCallRecords } from '../../../cluster/store/outbox-call-records.js';
+import { OutboxCallRecords } from '../../../cluster/store/cdr/outbox-cdrs.js';
 import { Outbox } from '../../../cluster/store/outbox.js';
-import { combineCallStatements, planCallStatements } from '../../../cluster/store/plan-call-statements.js';
+import {
+  combineCallStatements,
+  planCallStatements,
+} from '../../../cluster/store/cdr/plan-call-statements.js';
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 

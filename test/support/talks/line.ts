@@ -1,10 +1,10 @@
 /** One leg of a telephone that is told of it without SIP, and sends and hears real RTP. */
-import type { RunningCall } from '../../../appliance/running-call.js';
+import type { RunningCall } from '../../../appliance/call-control/calls/call-session.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
-import type { MediaTicker } from '../../../ops/lab/ua/media-ticker.js';
-import { UaMedia } from '../../../ops/lab/ua/ua-media.js';
+import type { MediaTicker } from '../../../ops/softphone/media-ticker.js';
+import { UaMedia } from '../../../ops/softphone/ua-media.js';
 import { ADDRESS } from './own-relay.js';
 
 export interface Telephone {

@@ -1,5 +1,5 @@
 /**
- * Calls at work (running-call.ts) whose telephones send real RTP through a real rtpengine; only SIP is left out. Each
+ * Calls at work (call-session.ts) whose telephones send real RTP through a real rtpengine; only SIP is left out. Each
  * telephone has a tone of its own, so that it can be asked who hears whom.
  */
 import { writeFileSync } from 'node:fs';
@@ -7,18 +7,18 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CallState, Party, Target } from '../../../appliance/call/call-types.js';
-import type { SignallingPort } from '../../../appliance/call/signalling-port.js';
-import { openCall } from '../../../appliance/call/next-call-state.js';
-import { RtpengineMedia } from '../../../appliance/media/rtpengine-media.js';
-import { PromptFiles } from '../../../appliance/prompt-files.js';
-import { RunningCall, type CallHouse } from '../../../appliance/running-call.js';
-import { signallingErrors } from '../../../appliance/signalling/errors.js';
+import type { CallState, Party, Target } from '../../../appliance/call-control/calls/model/call-types.js';
+import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
+import { openCall } from '../../../appliance/call-control/calls/model/next-call-state.js';
+import { RtpengineMedia } from '../../../appliance/call-control/media/rtpengine-media.js';
+import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
+import { RunningCall, type CallHouse } from '../../../appliance/call-control/calls/call-session.js';
+import { signallingErrors } from '../../../appliance/call-control/signalling/errors.js';
 import { RealClock, type Timer } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { decodeALaw, toneFrame } from '../../../cluster/base/tone.js';
-import { MediaTicker } from '../../../ops/lab/ua/media-ticker.js';
+import { MediaTicker } from '../../../ops/softphone/media-ticker.js';
 import { quietHouse, quietSignalling } from '../fakes/fake-call-house.js';
 import { findFreePort } from '../free-port.js';
 import { writePcmWav } from '../pcm-wav.js';

@@ -2,8 +2,8 @@
  * One call that goes on and on: whoever talks holds, moves, hands on, is handed on, as chance will have it. Each step has
  * two halves, so that something can happen to the relay while it rings somewhere.
  */
-import type { Party, Place, Target } from '../../../appliance/call/call-types.js';
-import type { RunningCall } from '../../../appliance/running-call.js';
+import type { Party, Place, Target } from '../../../appliance/call-control/calls/model/call-types.js';
+import type { RunningCall } from '../../../appliance/call-control/calls/call-session.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
 import { notYet, waitFor } from '../wait.js';

@@ -1,13 +1,13 @@
 /** The documents that docs/installation.md shows, as somebody fills them in. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decideDispatchProblems } from '../../../firmware-config/check/decide-dispatch-problems.js';
-import { decideNumberProblems } from '../../../firmware-config/check/decide-number-problems.js';
-import { parseNode } from '../../../firmware-config/parse-node.js';
-import { parseRouting } from '../../../firmware-config/parse-routing.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/parse-telephony.js';
-import { makeHa1 } from '../../../firmware-config/telephony-secrets.js';
+import { decideDispatchProblems } from '../../../firmware-config/preflight/decide-dispatch-problems.js';
+import { decideNumberProblems } from '../../../firmware-config/preflight/decide-number-problems.js';
+import { parseNode } from '../../../firmware-config/load/parse-node.js';
+import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
+import { makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 

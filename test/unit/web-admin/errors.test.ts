@@ -1,5 +1,5 @@
 /** Which HTTP status an error has: programs wait and ask again after some of them, and tell a person of others. */
-import { applianceErrors } from '../../../appliance/errors.js';
+import { applianceErrors } from '../../../appliance/call-control/errors.js';
 import { baseErrors } from '../../../cluster/base/base-errors.js';
 import type { ErrorFactory } from '../../../cluster/base/errors.js';
 import { clusterErrors } from '../../../cluster/errors.js';

@@ -1,17 +1,17 @@
 /** What the machine calls by a stable word has a text for people, in both languages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applianceErrors } from '../../../appliance/errors.js';
+import { applianceErrors } from '../../../appliance/call-control/errors.js';
 import { baseErrors } from '../../../cluster/base/base-errors.js';
 import { clusterErrors } from '../../../cluster/errors.js';
 import { configErrors } from '../../../firmware-config/errors.js';
 import { panelErrors } from '../../../web-admin/errors.js';
-import { APPROVAL_KINDS } from '../../../web-admin/identity/approval-actions.js';
+import { APPROVAL_KINDS } from '../../../web-admin/auth/model/approval-actions.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
-const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/pages/base/texts-${language}.ts`));
+const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/ui/texts-${language}.ts`));
 
 /** Said where a program is started, or kept inside of it: nobody at a page meets them. */
 const NOT_AT_A_PAGE =
@@ -34,9 +34,12 @@ function hasTexts(prefix: string, words: readonly string[]): void {
 
 spec('the words of the machine', (it) => {
   it('have texts: steps and ends of a call, alarms', () => {
-    hasTexts('step', wordsOf('appliance/call/call-types.ts', 'export interface CallStep {'));
-    hasTexts('end', wordsOf('appliance/call/call-types.ts', 'export type EndReason ='));
-    hasTexts('alarm', wordsOf('web-admin/live/decide-alarms.ts', 'export type AlarmCode ='));
+    hasTexts(
+      'step',
+      wordsOf('appliance/call-control/calls/model/call-types.ts', 'export interface CallStep {'),
+    );
+    hasTexts('end', wordsOf('appliance/call-control/calls/model/call-types.ts', 'export type EndReason ='));
+    hasTexts('alarm', wordsOf('web-admin/site-state/decide-alarms.ts', 'export type AlarmCode ='));
   });
 
   it('have texts: every error that the panel can answer with', () => {
@@ -54,9 +57,9 @@ spec('the words of the machine', (it) => {
   });
 
   it('have texts: what people do at the panel', () => {
-    const files = ['web-admin/routes', 'web-admin/identity'].flatMap((folder) =>
-      readdirSync(join(projectRoot, folder)).map((name) => `${folder}/${name}`),
-    );
+    const files = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
+      .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
+      .map((path) => `web-admin/${path}`);
     const actions = files.flatMap((file) => [
       ...read(file).matchAll(/(?:audit\([^']*|orderOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
     ]);

@@ -36,7 +36,7 @@ spec("the health of a node's live state", (it) => {
     assert.equal(await ask('down', '12'), { state: 'starting', detail, sinceWallMs: 48_000 });
     assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'it has never had a link');
     // The page knows sentences of the node service by their beginnings.
-    const known = await readFile(join(projectRoot, 'web-admin/pages/nodes/daemon-words.ts'), 'utf8');
+    const known = await readFile(join(projectRoot, 'web-admin/features/nodes/ui/daemon-texts.ts'), 'utf8');
     const patterns = [...known.matchAll(/\[\/(.+)\/, '/g)].map(([, source = '']) => new RegExp(source));
     assert.ok(
       patterns.some((said) => said.test(detail)),

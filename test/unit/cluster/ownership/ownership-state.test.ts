@@ -1,4 +1,4 @@
-import type { OwnershipClaim } from '../../../../cluster/ownership/ownership-fact.js';
+import type { OwnershipClaim } from '../../../../cluster/ownership/ownership-record.js';
 import {
   decideClaim,
   decideRepair,

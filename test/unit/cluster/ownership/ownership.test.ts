@@ -8,7 +8,7 @@ import {
   parseOwnershipFact,
   writeOwnershipFact,
   type OwnershipFact,
-} from '../../../../cluster/ownership/ownership-fact.js';
+} from '../../../../cluster/ownership/ownership-record.js';
 import { Ownership } from '../../../../cluster/ownership/ownership.js';
 import type { ServiceAddressPort } from '../../../../cluster/ownership/service-address-port.js';
 import { FakeOwnershipFacts } from '../../../support/fakes/fake-ownership-facts.js';

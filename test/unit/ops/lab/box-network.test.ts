@@ -1,5 +1,5 @@
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { getSpace, namespacesOf, planBox } from '../../../../ops/lab/box-plan.js';
 import { connectWan, createLan, plugIn, renderCuts, setPort } from '../../../../ops/lab/network-commands.js';
 import { assert, spec } from '../../../support/spec.js';

@@ -1,9 +1,9 @@
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
-import { callRecordsTask } from '../../../../ops/schedule/call-records-task.js';
+import { callRecordsTask } from '../../../../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../../../../ops/schedule/schedule.js';
 import { testCallsTask, type DueTest } from '../../../../ops/schedule/test-calls-task.js';
-import { whoRuns } from '../../../../ops/schedule/who-runs.js';
+import { whoRuns } from '../../../../ops/schedule/choose-runner.js';
 import { assert, spec } from '../../../support/spec.js';
 import { waitFor } from '../../../support/wait.js';
 

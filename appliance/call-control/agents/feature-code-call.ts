@@ -1,0 +1,83 @@
+/** A call to the house itself, such as `*13`: something is done, a prompt says what came of it, the call ends. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Rng } from '../../../cluster/base/rng.js';
+import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { MediaLeg, MediaPort } from '../ports/media-port.js';
+import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { PromptFiles } from '../prompts/prompt-resolver.js';
+
+export interface ServiceCallOptions {
+  readonly incoming: IncomingCall;
+  /** Whose service address it came to. */
+  readonly home: string;
+  /** Whose phone it is. */
+  readonly seat: Pick<TelephonySeat, 'id' | 'media'>;
+  readonly media: MediaPort;
+  readonly signalling: SignallingPort;
+  readonly prompts: PromptFiles;
+  readonly clock: Clock;
+  readonly rng: Rng;
+  readonly log: Log;
+  readonly onEnd: () => void;
+}
+
+export class ServiceCall {
+  readonly #options: ServiceCallOptions;
+  readonly #hasHungUp = new AbortController();
+
+  constructor(options: ServiceCallOptions) {
+    this.#options = options;
+  }
+
+  get seatId(): string {
+    return this.#options.seat.id;
+  }
+
+  /** The phone has hung up. */
+  ended(): void {
+    this.#hasHungUp.abort();
+  }
+
+  /** @param outcome names the prompt. Never rejects. */
+  async run(outcome: Promise<string>): Promise<void> {
+    const { incoming, home, media, signalling, rng, log, onEnd } = this.#options;
+    const { callId, legId } = incoming;
+    const mediaCallId = `${callId}-${Buffer.from(rng.bytes(8)).toString('hex')}`;
+    const leg = { mediaCallId, legTag: legId, home };
+    try {
+      const prompt = await outcome;
+      if (await this.#answer(leg)) await this.#say(leg, prompt);
+    } catch (error) {
+      // What was asked for is done all the same; the phone hears a refusal instead of the prompt.
+      log.warn({ err: error, leg: legId }, 'the prompt cannot be played');
+      signalling.refuse(legId, 503);
+    } finally {
+      signalling.end(legId);
+      onEnd();
+      await media.close(mediaCallId).catch(() => undefined);
+    }
+  }
+
+  /** @returns false: he has gone */
+  async #answer(leg: MediaLeg): Promise<boolean> {
+    const { incoming, seat, media, signalling } = this.#options;
+    const { legId, sdp } = incoming;
+    if (sdp !== '') return signalling.answer(legId, await media.openAlone(leg, sdp));
+    // He has offered nothing (RFC 3261 13.2.1).
+    const answer = await signalling.answerWithOffer(legId, await media.offerAlone(leg, seat.media));
+    if (answer === undefined) return false;
+    await media.answerAlone(leg, answer);
+    return true;
+  }
+
+  async #say(leg: MediaLeg, prompt: string): Promise<void> {
+    const { media, prompts, clock } = this.#options;
+    const { signal } = this.#hasHungUp;
+    for (const file of prompts.spoken(prompt)) {
+      if (signal.aborted) return;
+      const { lengthMs } = await media.play(leg, [], { file });
+      await clock.sleep(lengthMs, signal).catch(() => undefined);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+import { Worker } from 'node:worker_threads';
+import { OperatingError, type OperatingErrorFields } from '../../../cluster/base/errors.js';
+import type { CheckQuestion } from '../../../firmware-config/validate/check-change.js';
+
+export type CheckAnswer = { readonly json: string } | { readonly error: OperatingErrorFields };
+
+/** Far more than any document needs. */
+const HEAP_MB_MAX = 128;
+
+/** @returns text that checkQuestion has made of it @throws CONFIG_INVALID */
+export async function checkInWorker(question: CheckQuestion): Promise<string> {
+  const worker = new Worker(new URL('./validate-worker-main.js', import.meta.url), {
+    workerData: question,
+    resourceLimits: { maxOldGenerationSizeMb: HEAP_MB_MAX },
+  });
+  const answer = await new Promise<CheckAnswer>((resolve, reject) => {
+    worker.once('message', resolve);
+    worker.once('error', reject);
+    worker.once('exit', () => {
+      reject(new Error(`the check of a ${question.kind} document ended without an answer`));
+    });
+  });
+  if ('error' in answer) throw new OperatingError(answer.error);
+  return answer.json;
+}

@@ -1,0 +1,34 @@
+/** The reconciler with what it looks at. */
+import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
+import { relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
+import { Reconciler, type ReconcilerOptions } from './reconciler.js';
+import type { DrachtioSignalling } from '../signalling/drachtio-signalling.js';
+import type { Takeover } from './takeover.js';
+
+interface Surroundings
+  extends
+    Pick<ReconcilerOptions, 'control' | 'media' | 'clock' | 'log'>,
+    Pick<RelayRecordsOptions, 'access'> {
+  readonly site: Site;
+  readonly node: string;
+  readonly signalling: Pick<DrachtioSignalling, 'endStrangers'>;
+  readonly takeover: Pick<Takeover, 'settled' | 'between'>;
+}
+
+/** @returns it has to be started */
+export function openReconciler({ site, node, signalling, takeover, ...parts }: Surroundings): Reconciler {
+  const database = relayDatabaseOf(site, node);
+  const relayRecords = new RelayRecords({
+    ...parts,
+    host: '127.0.0.1',
+    port: site.ports.redisOwn,
+    database,
+  });
+  void relayRecords.open();
+  return new Reconciler({
+    ...parts,
+    relayRecords,
+    settled: () => takeover.settled,
+    endStrangers: () => takeover.between(() => signalling.endStrangers()),
+  });
+}

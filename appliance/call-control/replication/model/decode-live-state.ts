@@ -1,0 +1,144 @@
+/**
+ * Facts of live state as another release has written them, older or newer by one: what is missing gets its default, what
+ * is not known here stays in the fact and is not looked at. Pure.
+ *
+ * Invariant: whoever talks goes on talking. A call of a kind that is not known here is one of two parties, if it has
+ * two; only without a caller is it none.
+ */
+import type { Binding } from '../../agents/model/bindings.js';
+import { openSeat, type CallTakerState, type CallTakerStateName } from '../../agents/model/agent-state.js';
+import { NO_ATTEMPTS, type PinAttempts } from '../../agents/model/pin-attempts.js';
+import type {
+  CallState,
+  CallStateName,
+  Leg,
+  Party,
+  Place,
+  RingingLeg,
+} from '../../calls/model/call-types.js';
+import { openEntry, type NewEntry, type QueueEntry } from '../../acd/model/queue-entry.js';
+import type { KeptSeat } from '../../agents/seat-registry.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const CALL_STATES: readonly CallStateName[] = ['seeking', 'connecting', 'talking', 'ended'];
+const SEAT_STATES: readonly CallTakerStateName[] = ['loggedOut', 'ready', 'notReady', 'talking', 'wrapUp'];
+/** Above what a call has ever had: a new leg must not have the name of one that is there. */
+const LEGS_MADE = 1000;
+
+function fieldsOf(value: unknown): Fields {
+  return typeof value === 'object' && value !== null ? (value as Fields) : {};
+}
+
+/** Somebody of a kind that is not known here is somebody outside. */
+function readParty(value: unknown): Party {
+  const { kind } = fieldsOf(value);
+  if (kind === 'trunk' || kind === 'seat') return value as Party;
+  return { kind: 'trunk', trunkId: '', number: '' };
+}
+
+function readLeg(value: unknown): Leg | undefined {
+  const fields = fieldsOf(value);
+  if (typeof fields['legId'] !== 'string') return undefined;
+  const known = { sdp: '', isAnswered: true, isHolding: false, ...fields } as Leg;
+  return { ...known, party: readParty(fields['party']) };
+}
+
+function readPlace(value: unknown, sinceWallMs: number): Place | undefined {
+  const fields = fieldsOf(value);
+  if (typeof fields['departmentId'] !== 'string') return undefined;
+  const known = { priority: 0, skills: [], arrivedWallMs: sinceWallMs, trigger: undefined };
+  return { ...known, ...(fields as unknown as Place) };
+}
+
+/** Who cannot be rung by this release is not rung again. */
+function readRinging(value: unknown): CallState['ringing'] {
+  const legs = Object.entries(fieldsOf(value)).filter(([, leg]) => {
+    const { kind } = fieldsOf(fieldsOf(leg)['target']);
+    return kind === 'seat' || kind === 'trunk';
+  });
+  return Object.fromEntries(legs as [string, RingingLeg][]);
+}
+
+function nameOf(name: unknown, other: Leg | undefined, joining: CallState['joining']): CallStateName {
+  const known = CALL_STATES.find((one) => one === name);
+  if (known !== undefined) return known;
+  if (other !== undefined) return 'talking';
+  return joining === undefined ? 'seeking' : 'connecting';
+}
+
+/** @returns undefined for what nobody can go on with */
+export function readCall(value: unknown): CallState | undefined {
+  const fields = fieldsOf(value);
+  const { callId, home } = fields;
+  const caller = readLeg(fields['caller']);
+  if (typeof callId !== 'string' || typeof home !== 'string' || caller === undefined) return undefined;
+  const defaults = {
+    sipCallId: '',
+    direction: 'inbound',
+    dialled: '',
+    mediaCallId: callId,
+    transfer: undefined,
+    legsMade: LEGS_MADE,
+    joinsFailed: 0,
+    openedWallMs: 0,
+    answeredWallMs: undefined,
+    // An older release does not say whether somebody was on hold.
+    isEmergency: false,
+    wasSilenced: true,
+    departmentId: undefined,
+    endReason: undefined,
+  } as const;
+  const known = { ...defaults, ...fields } as CallState;
+  const other = readLeg(fields['other']);
+  const joiningLeg = readLeg(fieldsOf(fields['joining'])['leg']);
+  const joining =
+    joiningLeg === undefined ? undefined : { offerId: undefined, ...known.joining, leg: joiningLeg };
+  return {
+    ...known,
+    caller,
+    other,
+    joining,
+    name: nameOf(fields['name'], other, joining),
+    ringing: readRinging(fields['ringing']),
+    place: readPlace(fields['place'], known.openedWallMs),
+  };
+}
+
+/** @returns undefined for what is no place */
+export function readQueueEntry(value: unknown): QueueEntry | undefined {
+  const fields = fieldsOf(value);
+  const { callId, departmentId, arrivedWallMs, mediaNode } = fields;
+  if (typeof callId !== 'string' || typeof departmentId !== 'string') return undefined;
+  if (typeof arrivedWallMs !== 'number' || typeof mediaNode !== 'string') return undefined;
+  const entry = { priority: 0, skills: [], ...fields } as unknown as NewEntry;
+  return { ...openEntry(entry, arrivedWallMs), ...fields };
+}
+
+function readBindings(value: unknown): readonly Binding[] {
+  const all = Array.isArray(value) ? value.map(fieldsOf) : [];
+  return all
+    .filter(({ uri, untilWallMs }) => typeof uri === 'string' && typeof untilWallMs === 'number')
+    .map((binding) => ({ sipCallId: '', cseq: 0, sinceWallMs: 0, ...binding }) as unknown as Binding);
+}
+
+/** Somebody at work in a way that is not known here is offered nothing until he says that he is ready. */
+function readState(seatId: string, value: unknown): CallTakerState {
+  const fields = fieldsOf(value);
+  const known = { ...openSeat(seatId, 0), ...fields, seatId } as CallTakerState;
+  if (SEAT_STATES.includes(known.name)) return known;
+  return { ...known, name: known.callTakerId === undefined ? 'loggedOut' : 'notReady' };
+}
+
+export function readPinAttempts(value: unknown): PinAttempts {
+  return { ...NO_ATTEMPTS, ...fieldsOf(value) };
+}
+
+export function readSeat(seatId: string, value: unknown): KeptSeat {
+  const { bindings, partnerBindings, state } = fieldsOf(value);
+  return {
+    bindings: readBindings(bindings),
+    partnerBindings: readBindings(partnerBindings),
+    state: readState(seatId, state),
+  };
+}

@@ -1,0 +1,99 @@
+/** What another routing document would have made of calls that have been: shown before it is activated. Pure. */
+import { decideRoute, type CallFacts, type Route } from './decide-route.js';
+import type { RoutingDocument } from './routing-types.js';
+
+export interface PastCall extends CallFacts {
+  readonly callId: string;
+}
+
+export interface ChangedCall {
+  readonly callId: string;
+  readonly before: Route;
+  readonly after: Route;
+}
+
+/** How many go from where to where. */
+export interface Move {
+  readonly from: string;
+  readonly to: string;
+  readonly calls: number;
+}
+
+export interface DryRunReport {
+  readonly calls: number;
+  readonly same: number;
+  /** Examples, the latest first: at most EXAMPLES_MAX. */
+  readonly changed: readonly ChangedCall[];
+  /** Most first. */
+  readonly moves: readonly Move[];
+  /** Calls that are emergencies now and would be none: to be looked at by a person. */
+  readonly emergenciesLost: readonly string[];
+}
+
+const EXAMPLES_MAX = 100;
+
+export const NO_CALLS: DryRunReport = { calls: 0, same: 0, changed: [], moves: [], emergenciesLost: [] };
+
+function outcomeOf(route: Route): string {
+  switch (route.kind) {
+    case 'queue':
+      return `${route.isEmergency ? '!' : ''}${route.departmentId}`;
+    case 'closed':
+      return `closed ${route.departmentId}`;
+    case 'unknown':
+      return 'unknown';
+  }
+}
+
+function isSame(a: Route, b: Route): boolean {
+  if (outcomeOf(a) !== outcomeOf(b)) return false;
+  if (a.kind !== 'queue' || b.kind !== 'queue') return true;
+  return a.priority === b.priority && a.skills.join('\n') === b.skills.join('\n');
+}
+
+function isEmergency(route: Route): boolean {
+  return route.kind === 'queue' && route.isEmergency;
+}
+
+/** Those that differ in nothing but their number are one. */
+export function sumMoves<M extends Move>(moves: readonly M[]): readonly M[] {
+  const sums = new Map<string, M>();
+  for (const move of moves) {
+    const way = JSON.stringify({ ...move, calls: 0 });
+    sums.set(way, { ...move, calls: move.calls + (sums.get(way)?.calls ?? 0) });
+  }
+  return [...sums.values()].sort((a, b) => b.calls - a.calls);
+}
+
+/** Of two parts of the past. */
+export function joinReports(one: DryRunReport, more: DryRunReport): DryRunReport {
+  return {
+    calls: one.calls + more.calls,
+    same: one.same + more.same,
+    changed: [...one.changed, ...more.changed].slice(0, EXAMPLES_MAX),
+    moves: sumMoves([...one.moves, ...more.moves]),
+    emergenciesLost: [...one.emergenciesLost, ...more.emergenciesLost],
+  };
+}
+
+export function dryRun(
+  active: RoutingDocument,
+  proposed: RoutingDocument,
+  calls: readonly PastCall[],
+): DryRunReport {
+  const changed = calls.flatMap((call) => {
+    const [before, after] = [decideRoute(active, call), decideRoute(proposed, call)];
+    return isSame(before, after) ? [] : [{ callId: call.callId, before, after }];
+  });
+  return {
+    calls: calls.length,
+    same: calls.length - changed.length,
+    changed: changed.slice(0, EXAMPLES_MAX),
+    moves: sumMoves(
+      changed.map(({ before, after }) => ({ from: outcomeOf(before), to: outcomeOf(after), calls: 1 })),
+    ),
+    emergenciesLost: changed
+      .filter(({ before, after }) => isEmergency(before) && !isEmergency(after))
+      .map(({ callId }) => callId),
+  };
+}

@@ -1,0 +1,67 @@
+/** Which INVITEs go on without an application, and where to: the static table `fallback` of the configuration. */
+import type { FallbackConfig, FallbackTarget } from '../../config/engine-config.js';
+import type { SipMessage } from '../../message/sip-message.js';
+import { ignoringSyntax } from '../../message/sip-syntax-error.js';
+import { parseSipUri } from '../../message/sip-uri.js';
+import type { ProxyPlan } from './new-requests.js';
+
+/** Without parameters, which dial strings have: `120;phone-context=ward.example`. */
+function userOf(uri: string): string {
+  return ignoringSyntax(() => parseSipUri(uri).user)?.split(';', 1)[0] ?? '';
+}
+
+function withUser(uri: string, user: string): string {
+  return uri.includes('@') ? uri : uri.replace(':', `:${user}@`);
+}
+
+export class FallbackTable {
+  readonly #config: FallbackConfig;
+  readonly #targets: ReadonlyMap<string, readonly FallbackTarget[]>;
+  /** Beginnings of numbers; few. */
+  readonly #prefixes: readonly string[];
+
+  constructor(config: FallbackConfig) {
+    this.#config = config;
+    this.#targets = new Map(
+      config.routes.flatMap(({ users, targets }) => users.map((user) => [user, targets])),
+    );
+    this.#prefixes = [...this.#targets.keys()].filter((user) => user.endsWith('*'));
+  }
+
+  has(request: SipMessage): boolean {
+    return this.#targetsOf(this.#dialled(request)) !== undefined;
+  }
+
+  /** @returns undefined for a number that is not in the table */
+  find(request: SipMessage): ProxyPlan | undefined {
+    const user = this.#dialled(request);
+    const found = this.#targetsOf(user);
+    if (found === undefined) return undefined;
+    const targets = found.map((target) => ({ ...target, uri: withUser(target.uri, user) }));
+    const identities = new Map(targets.map(({ uri, identity }) => [uri, identity]));
+    return {
+      destinations: targets.map(({ uri }) => uri),
+      // What is said in the call goes through us: a carrier talks to nobody else, and phones may not reach it.
+      remainInDialog: true,
+      followRedirects: true,
+      simultaneous: false,
+      provisionalTimeoutMs: this.#config.triedMs,
+      isReaddressed: true,
+      replacing: (uri) => {
+        const value = identities.get(uri);
+        return value === undefined ? [] : [{ name: 'P-Asserted-Identity', value }];
+      },
+    };
+  }
+
+  #targetsOf(user: string): readonly FallbackTarget[] | undefined {
+    const prefix = this.#prefixes.find((one) => user.startsWith(one.slice(0, -1)));
+    return this.#targets.get(user) ?? (prefix === undefined ? undefined : this.#targets.get(prefix));
+  }
+
+  /** Who registered somewhere is called by his Contact there; what was dialled stands in To. */
+  #dialled(request: SipMessage): string {
+    const user = userOf(request.requestUri);
+    return this.#config.registeredAs.includes(user) ? userOf(request.to.uri) : user;
+  }
+}

@@ -1,0 +1,233 @@
+/** Versions of configuration documents in the store. Every write may be sent twice. */
+import { createHash } from 'node:crypto';
+import type { Clock } from '../../base/clock.js';
+import { isOperatingError } from '../../base/errors.js';
+import { clusterErrors } from '../../errors.js';
+import type { ConfigurationDocumentsPort, DocumentVersion, StoredDocument } from './config-versions-port.js';
+import { sitOutElection } from '../sit-out-election.js';
+import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
+
+export interface RqliteConfigurationDocumentsOptions {
+  readonly store: StorePort;
+  readonly clock: Clock;
+  /** For each request. */
+  readonly deadlineMs: number;
+}
+
+const ADD = `INSERT INTO configuration_documents (kind, version, sha256, json, created_by, created_wall_ms)
+  SELECT ?, COALESCE(MAX(version), 0) + 1, ?, ?, ?, ? FROM configuration_documents WHERE kind = ?
+  ON CONFLICT (kind, sha256) DO NOTHING`;
+const ADD_FIRST = `INSERT INTO configuration_documents
+  (kind, version, sha256, json, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms)
+  SELECT ?, 1, ?, ?, ?, ?, 1, ?, ? WHERE NOT EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ?)`;
+/** Only when there is something to activate instead. */
+const DEACTIVATE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND is_active = 1 AND version <> ?
+  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
+const ACTIVATE = `UPDATE configuration_documents
+  SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
+  WHERE kind = ? AND version = ? AND is_active = 0`;
+/** The two of them do nothing when another version than the one that was read is active by now. */
+const DEACTIVATE_ONE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND version = ? AND version <> ?
+  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
+const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
+  (SELECT 1 FROM configuration_documents WHERE kind = ? AND is_active = 1)`;
+const FORGET = 'DELETE FROM configuration_documents WHERE kind = ? AND version < ? AND is_active = 0';
+const ACTIVE = 'SELECT * FROM configuration_documents WHERE kind = ? AND is_active = 1';
+const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM configuration_documents WHERE is_active = 1`;
+const PREVIOUS = `SELECT version FROM configuration_documents
+  WHERE kind = ? AND is_active = 0 AND activated_wall_ms IS NOT NULL AND rolled_back_wall_ms IS NULL
+  ORDER BY activated_wall_ms DESC, version DESC LIMIT 1`;
+const NOTE_ROLLED_BACK = `UPDATE configuration_documents SET rolled_back_wall_ms = ?
+  WHERE kind = ? AND version = ? AND is_active = 0
+  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ? AND is_active = 1)`;
+const BY_VERSION = 'SELECT * FROM configuration_documents WHERE kind = ? AND version = ?';
+
+/** Two people who press at one moment need two. */
+const CHANGE_TRIES = 5;
+const CHANGES_KEPT = 50;
+
+function versionOf(row: Row): DocumentVersion {
+  const { kind, version, sha256, created_by, created_wall_ms } = row;
+  const { is_active, activated_by, activated_wall_ms, rolled_back_wall_ms } = row;
+  return {
+    kind: String(kind),
+    version: Number(version),
+    sha256: String(sha256),
+    createdBy: String(created_by),
+    createdWallMs: Number(created_wall_ms),
+    isActive: is_active === 1,
+    activatedBy: typeof activated_by === 'string' ? activated_by : null,
+    activatedWallMs: typeof activated_wall_ms === 'number' ? activated_wall_ms : null,
+    isRolledBack: typeof rolled_back_wall_ms === 'number',
+  };
+}
+
+function documentOf(row: Row): StoredDocument {
+  return { ...versionOf(row), json: String(row['json']) };
+}
+
+function isSameActivation(known: DocumentVersion, { version, sha256, activated_wall_ms }: Row): boolean {
+  return known.version === version && known.sha256 === sha256 && known.activatedWallMs === activated_wall_ms;
+}
+
+export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort {
+  readonly #options: RqliteConfigurationDocumentsOptions;
+  /** By kind: what `findActive` has read last. */
+  readonly #lastRead = new Map<string, StoredDocument | undefined>();
+  #allActive: Promise<readonly Row[]> | undefined;
+
+  constructor(options: RqliteConfigurationDocumentsOptions) {
+    this.#options = options;
+  }
+
+  async add(kind: string, json: string, createdBy: string): Promise<DocumentVersion> {
+    const sha256 = sha256Of(json);
+    await this.#execute([[ADD, kind, sha256, json, createdBy, this.#wallMs(), kind]]);
+    const find = 'SELECT * FROM configuration_documents WHERE kind = ? AND sha256 = ?';
+    const [row] = await this.#queryLeader([find, kind, sha256]);
+    if (row === undefined) throw noSuchDocument(kind, 'the one that was just added');
+    return versionOf(row);
+  }
+
+  async addFirst(kind: string, json: string, createdBy: string): Promise<void> {
+    const nowMs = this.#wallMs();
+    const sha256 = sha256Of(json);
+    await this.#execute([[ADD_FIRST, kind, sha256, json, createdBy, nowMs, createdBy, nowMs, kind]]);
+  }
+
+  async activate(
+    kind: string,
+    version: number,
+    activatedBy: string,
+    insteadOf?: number,
+  ): Promise<DocumentVersion> {
+    await this.#execute(
+      insteadOf === undefined
+        ? [
+            [DEACTIVATE, kind, version, kind, version],
+            [ACTIVATE, activatedBy, this.#wallMs(), kind, version],
+          ]
+        : this.#planInsteadOf(kind, insteadOf, version, activatedBy),
+    );
+    return versionOf(await this.#getRow(kind, version));
+  }
+
+  async change(
+    kind: string,
+    change: (json: string | undefined) => string | Promise<string>,
+    changedBy: string,
+  ): Promise<DocumentVersion> {
+    for (let tries = 0; tries < CHANGE_TRIES; tries += 1) {
+      const [row] = await this.#queryLeader([ACTIVE, kind]);
+      const before = row === undefined ? undefined : documentOf(row);
+      const { version } = await this.add(kind, await change(before?.json), changedBy);
+      await this.#execute([
+        ...this.#planInsteadOf(kind, before?.version ?? 0, version, changedBy),
+        [FORGET, kind, version - CHANGES_KEPT],
+      ]);
+      const changed = versionOf(await this.#getRow(kind, version));
+      if (changed.isActive) return changed;
+    }
+    throw clusterErrors.STORE_CONTENDED({ kind });
+  }
+
+  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<DocumentVersion> {
+    const [active] = await this.#queryLeader([ACTIVE, kind]);
+    const left = Number(active?.['version'] ?? 0);
+    if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
+    const [row] = await this.#queryLeader([PREVIOUS, kind]);
+    if (row === undefined) throw noSuchDocument(kind, 'that was active before');
+    const version = Number(row['version']);
+    // At once: a second person who presses now would get back what is left here.
+    await this.#execute([
+      ...this.#planInsteadOf(kind, left, version, activatedBy),
+      [NOTE_ROLLED_BACK, this.#wallMs(), kind, left, kind, version],
+    ]);
+    return versionOf(await this.#getRow(kind, version));
+  }
+
+  /** Asked each second for each kind: those who ask together share one short question, and a text is read when it is new. */
+  async findActive(kind: string): Promise<StoredDocument | undefined> {
+    this.#allActive ??= this.#query([ALL_ACTIVE], 'none').finally(() => {
+      this.#allActive = undefined;
+    });
+    const row = (await this.#allActive).find((one) => one['kind'] === kind);
+    if (row === undefined) return undefined;
+    const known = this.#lastRead.get(kind);
+    if (known !== undefined && isSameActivation(known, row)) return known;
+    const read = await this.#findActive(kind, 'none');
+    this.#lastRead.set(kind, read);
+    return read;
+  }
+
+  /** Through the log: a leader that has just been elected may not have read all of it yet. */
+  findActiveAtLeader(kind: string): Promise<StoredDocument | undefined> {
+    return this.#findActive(kind, 'strong');
+  }
+
+  async getVersion(kind: string, version: number): Promise<StoredDocument> {
+    const [row] = await this.#queryFresh([BY_VERSION, kind, version]);
+    if (row === undefined) throw noSuchDocument(kind, String(version));
+    return documentOf(row);
+  }
+
+  async list(kind: string): Promise<readonly DocumentVersion[]> {
+    const sql = 'SELECT * FROM configuration_documents WHERE kind = ? ORDER BY version DESC';
+    return (await this.#queryFresh([sql, kind])).map(versionOf);
+  }
+
+  async #findActive(kind: string, level: ReadLevel): Promise<StoredDocument | undefined> {
+    const [row] = await this.#query([ACTIVE, kind], level);
+    return row === undefined ? undefined : documentOf(row);
+  }
+
+  /** In one transaction, at the leader: of two people who have seen the same version one is refused, whatever node he is at. */
+  #planInsteadOf(kind: string, before: number, version: number, by: string): readonly Statement[] {
+    return [
+      [DEACTIVATE_ONE, kind, before, version, kind, version],
+      [ACTIVATE_IF_NONE, by, this.#wallMs(), kind, version, kind],
+    ];
+  }
+
+  async #getRow(kind: string, version: number): Promise<Row> {
+    const [row] = await this.#queryLeader([BY_VERSION, kind, version]);
+    if (row === undefined) throw noSuchDocument(kind, String(version));
+    return row;
+  }
+
+  /** As the leader has it, so that whoever has just changed something sees it; else this node's own copy. */
+  async #queryFresh(statement: Statement): Promise<readonly Row[]> {
+    try {
+      return await this.#query(statement, 'weak');
+    } catch (error) {
+      if (!isOperatingError(error) || !error.retryable) throw error;
+      return this.#query(statement, 'none');
+    }
+  }
+
+  #execute(statements: readonly Statement[]): Promise<void> {
+    const { store, clock, deadlineMs } = this.#options;
+    return sitOutElection(clock, () => store.execute(statements, deadlineMs));
+  }
+
+  /** By whoever is about to change something, or has just done it. */
+  #queryLeader(statement: Statement): Promise<readonly Row[]> {
+    return sitOutElection(this.#options.clock, () => this.#query(statement, 'weak'));
+  }
+
+  #query(statement: Statement, level: ReadLevel): Promise<readonly Row[]> {
+    return this.#options.store.query(statement, level, this.#options.deadlineMs);
+  }
+
+  #wallMs(): number {
+    return Math.floor(this.#options.clock.wallMs());
+  }
+}
+
+function sha256Of(json: string): string {
+  return createHash('sha256').update(json).digest('hex');
+}
+
+function noSuchDocument(kind: string, version: string): Error {
+  return clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version });
+}

@@ -1,0 +1,21 @@
+/**
+ * Emergency services that nobody in the house can call, for whoever writes the documents. A node takes such a document all the
+ * same: it worked yesterday. Pure.
+ */
+import { matchesNumber } from '../../cluster/base/telephone-number.js';
+import type { Problem } from '../validate/problems.js';
+import type { Routing } from '../schema/routing.js';
+
+/** China: police, fire brigade, ambulance. */
+const SERVICES = ['110', '119', '120'];
+
+export function decideNumberProblems({ numberPlan, numbers, outbound, otherwise }: Routing): Problem[] {
+  if (numberPlan.countryCode !== '86' || otherwise !== undefined) return [];
+  const rules = [...numbers, ...outbound.filter(({ trunkIds }) => trunkIds.length > 0)];
+  const missed = SERVICES.filter((service) => !rules.some(({ number }) => matchesNumber(number, service)));
+  if (missed.length === 0) return [];
+  const problem = `${missed.join(', ')} cannot be dialled from any phone of the house`;
+  return [
+    { path: 'routing.outbound', problem, fix: 'Add a rule with "number": "1*" and the trunks for it.' },
+  ];
+}

@@ -1,0 +1,66 @@
+/**
+ * The certificate by which browsers know the panel, whichever node serves it: a browser remembers that somebody has let it in
+ * by the very bytes, so another one after a takeover would shut the page out until it is let in again. Made from 32 secret
+ * bytes that all nodes have, with signatures that have no randomness (RFC 6979). ECDSA on P-256, because browsers take no
+ * Ed25519. The only file that knows @noble/curves.
+ */
+import { createECDH, createHash, createPrivateKey, createPublicKey } from 'node:crypto';
+import { p256 } from '@noble/curves/nist.js';
+import { certificatePem, commonName, der, FOR_EVER, SEQUENCE } from './der.js';
+import type { LastingCertificate } from './deterministic-certificate.js';
+import type { Site } from '../derive/site-nodes.js';
+
+const ECDSA_SHA256 = der(SEQUENCE, Buffer.from('06082a8648ce3d040302', 'hex'));
+const VERSION_3 = Buffer.from('a003020102', 'hex');
+/** Critical, CA:FALSE: machines that are told to trust it trust this site's panel, and nothing that its key could sign. */
+const BASIC_CONSTRAINTS = Buffer.from('300c0603551d130101ff04023000', 'hex');
+/** For servers. */
+const EXTENDED_KEY_USAGE = Buffer.from('30130603551d25040c300a06082b06010505070301', 'hex');
+const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
+
+function subjectAltName(names: readonly string[], addresses: readonly string[]): Buffer {
+  const all = [
+    ...names.map((name) => der(0x82, Buffer.from(name))),
+    ...addresses.map((address) => der(0x87, Buffer.from(address.split('.').map(Number)))),
+  ];
+  return der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, ...all)));
+}
+
+function keyOf(seed: Buffer): ReturnType<typeof createPrivateKey> {
+  const ecdh = createECDH('prime256v1');
+  ecdh.setPrivateKey(seed);
+  const point = ecdh.getPublicKey();
+  // 0x04, then both coordinates (SEC 1, 2.3.3).
+  const x = point.subarray(1, 33).toString('base64url');
+  const y = point.subarray(33).toString('base64url');
+  const jwk = { kty: 'EC', crv: 'P-256', x, y, d: seed.toString('base64url') };
+  return createPrivateKey({ key: jwk, format: 'jwk' });
+}
+
+/** @param seed 32 bytes that nobody else knows */
+export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): LastingCertificate {
+  const names = ['localhost', 'wardline', ...(hostName === undefined ? [] : [hostName])];
+  const own = nodes.flatMap(({ address, serviceAddress }) =>
+    serviceAddress === undefined ? [address] : [address, serviceAddress],
+  );
+  const addresses = ['127.0.0.1', ...own];
+  const key = keyOf(seed);
+  const subject = commonName('Wardline');
+  const rest = Buffer.concat([
+    ECDSA_SHA256,
+    subject,
+    FOR_EVER,
+    subject,
+    createPublicKey(key).export({ format: 'der', type: 'spki' }),
+    der(0xa3, der(SEQUENCE, BASIC_CONSTRAINTS, EXTENDED_KEY_USAGE, subjectAltName(names, addresses))),
+  ]);
+  // Another one for other addresses: browsers refuse two certificates of one issuer and number.
+  const serial = createHash('sha256').update(rest).digest().subarray(0, 16);
+  serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40;
+  const signed = der(SEQUENCE, VERSION_3, der(0x02, serial), rest);
+  const signature = Buffer.from(p256.sign(signed, seed, { lowS: false, format: 'der' }));
+  return {
+    certificate: certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature))),
+    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+  };
+}

@@ -1,7 +1,0 @@
-/** Where a number is called over a trunk. Pure. */
-import type { TelephonyTrunk } from './schema/telephony.js';
-
-export function trunkUri({ host, port, transport }: TelephonyTrunk, number: string): string {
-  const suffix = transport === 'udp' ? '' : `;transport=${transport}`;
-  return `sip:${number}@${host}:${String(port)}${suffix}`;
-}

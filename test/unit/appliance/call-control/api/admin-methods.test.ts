@@ -1,0 +1,107 @@
+import { adminMethods, type AdminParts } from '../../../../../appliance/call-control/api/admin-methods.js';
+import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import type { TelephonySeat } from '../../../../../firmware-config/schema/telephony.js';
+import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+interface Directory {
+  readonly departments: readonly { readonly id: string; readonly isEmergency: boolean }[];
+  readonly oneSided: readonly object[];
+}
+
+const { routing, telephony: given } = parseExampleCalls(parseSite(exampleSite()));
+
+/** @param change of every seat, as people change it while the site runs */
+function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> = () => ({})): Directory {
+  const telephony = { ...given, seats: given.seats.map((seat) => ({ ...seat, ...change(seat) })) };
+  const control = { routing, seats: { nodes: ['a', 'b'] } };
+  const parts = { control, books: { telephony } } as unknown as AdminParts;
+  return adminMethods(parts)['directory']!({}) as Directory;
+}
+
+spec('the calls that call control tells of', (it) => {
+  it('have no number that is withheld, unless they are emergencies', () => {
+    const party = { kind: 'trunk', trunkId: 'main', number: '', withheldNumber: '13800138000' } as const;
+    const call = openCall(
+      {
+        callId: 'c',
+        sipCallId: 's',
+        home: 'a',
+        direction: 'inbound',
+        mediaCallId: 'm',
+        sdp: '',
+        dialled: '1',
+        party,
+      },
+      0,
+    );
+    const calls = [call, { ...call, isEmergency: true }];
+    const parts = { control: { calls }, books: {} } as unknown as AdminParts;
+    const told = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
+    assert.equal(
+      told.map(({ caller }) => caller),
+      ['', '13800138000'].map((number) => ({ kind: 'trunk', trunkId: 'main', number })),
+    );
+  });
+
+  it('are emergencies also while the patient is called back', () => {
+    const call = openCall(
+      {
+        callId: 'c',
+        sipCallId: 's',
+        home: 'a',
+        direction: 'outbound',
+        mediaCallId: 'm',
+        sdp: '',
+        dialled: '13800138000',
+        party: { kind: 'seat', seatId: 's1' },
+      },
+      0,
+    );
+    const place = {
+      departmentId: 'emergency',
+      priority: 0,
+      skills: [],
+      arrivedWallMs: 0,
+      trigger: 'lost',
+    };
+    const callback = {
+      entryId: 'k',
+      place,
+      number: '13800138000',
+      trunkId: 'main',
+      reason: 'lost',
+      ofCallId: 'b',
+      attempts: 1,
+    } as const;
+    const parts = { control: { calls: [{ ...call, callback }] }, books: {} } as unknown as AdminParts;
+    const [told] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];
+    assert.is(told?.isEmergency, true);
+  });
+});
+
+spec('the directory of call control', (it) => {
+  it('says to which departments numbers for emergencies lead', () => {
+    const { departments } = directoryWith();
+    assert.ok(departments.length > 1);
+    assert.equal(
+      departments.filter(({ isEmergency }) => isEmergency).map(({ id }) => id),
+      ['emergency'],
+    );
+  });
+
+  it('names the departments that one node alone serves since their seats were changed', () => {
+    assert.equal(directoryWith().oneSided, []);
+    const withoutOne = directoryWith(({ extension }) => (extension === '8012' ? { departments: [] } : {}));
+    assert.equal(withoutOne.oneSided, [], 'one seat can only be at one node');
+    const atB = directoryWith(({ departments, dispatchNode }) => ({
+      departments: [
+        ...departments.filter((id) => id !== 'complaints'),
+        ...(dispatchNode === 'b' ? ['complaints'] : []),
+      ],
+    }));
+    assert.equal(atB.oneSided, [{ departmentId: 'complaints', node: 'b', isOfEmergencies: false }]);
+  });
+});

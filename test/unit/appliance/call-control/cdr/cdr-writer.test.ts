@@ -1,0 +1,168 @@
+import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import {
+  nextCallState,
+  openCall,
+} from '../../../../../appliance/call-control/calls/model/next-call-state.js';
+import type { CallbackNote } from '../../../../../appliance/call-control/callbacks/callback-service.js';
+import { CallRecords } from '../../../../../appliance/call-control/cdr/cdr-writer.js';
+import { moveTimes } from '../../../../../appliance/call-control/calls/model/clock-offset.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { FakeCallRecords } from '../../../../support/fakes/fake-call-records.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const URGENT = {
+  departmentId: 'emergency',
+  priority: 9,
+  skills: [],
+  arrivedWallMs: 0,
+  trigger: 'number 120',
+};
+const REASON = { key: 'route.number', ruleId: '120', values: { number: '120' } };
+
+/** @param people who sits at which seat */
+function bench(people: Readonly<Record<string, string>> = {}) {
+  const clock = new FakeClock();
+  const store = new FakeCallRecords('a', clock);
+  const records = new CallRecords({
+    records: store,
+    generation: () => 1,
+    callTakerOf: (seatId) => people[seatId],
+    nextId: () => 't1',
+  });
+  let state: CallState = openCall(
+    {
+      callId: 'c',
+      sipCallId: 's',
+      home: 'a',
+      direction: 'inbound',
+      mediaCallId: 'm',
+      sdp: '',
+      dialled: '120',
+      party: { kind: 'trunk', trunkId: 'main', number: '13800000000' },
+    },
+    clock.wallMs(),
+  );
+  const apply = (...events: readonly CallEvent[]): CallState => {
+    for (const event of events) {
+      const next = nextCallState(state, event, clock.wallMs());
+      state = next.state;
+      records.onState(state);
+      for (const effect of next.effects) if (effect.kind === 'note') records.onStep(state, effect.step);
+    }
+    return state;
+  };
+  const setClock = (byMs: number): void => {
+    clock.jumpWall(byMs);
+    state = moveTimes(state, byMs);
+    records.onState(state);
+  };
+  return { clock, store, records, apply, setClock };
+}
+
+spec('the record of a call during which the clock is set', (it) => {
+  it('says how long he has waited and talked', async () => {
+    const { clock, store, records, apply, setClock } = bench();
+    apply({ kind: 'queued', place: URGENT }, { kind: 'seatOffered', offerId: 'o', seatId: 's1' });
+    setClock(5 * 3_600_000);
+    await clock.advance(10_000);
+    const state = apply(
+      { kind: 'legAnswered', legId: 'c-1', sdp: '' },
+      { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
+      { kind: 'joined', legId: 'c-1' },
+    );
+    setClock(-3_600_000);
+    await clock.advance(20_000);
+    records.onClosed(state, 'completed', undefined);
+    const { call, steps } = (await store.findCall('c')) ?? {};
+    assert.equal([call?.waitedMs, call?.talkedMs], [10_000, 20_000]);
+    assert.is(steps?.filter(({ kind }) => kind === 'opened').length, 1);
+  });
+});
+
+spec('the record of a call that was sent on', (it) => {
+  it('names with each answer who has given it, and nobody at a phone where nobody is logged in', async () => {
+    const { store, apply } = bench({ s1: '1001' });
+    apply(
+      { kind: 'queued', place: URGENT },
+      { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
+      { kind: 'legAnswered', legId: 'c-1', sdp: '' },
+      { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
+      { kind: 'joined', legId: 'c-1' },
+    );
+    assert.is((await store.findCall('c'))?.call.callTaker, '1001');
+    apply(
+      { kind: 'transferAsked', legId: 'c-1', isReferred: true, to: { kind: 'seat', seatId: 'ward' } },
+      { kind: 'legAnswered', legId: 'c-2', sdp: '' },
+      { kind: 'joined', legId: 'c-2' },
+    );
+    const { call, steps = [] } = (await store.findCall('c')) ?? {};
+    assert.equal([call?.seat, call?.callTaker], ['ward', null]);
+    const answers = steps.filter(({ kind }) => kind === 'answered').map(({ detail }) => detail);
+    assert.equal(answers, [{ seat: 's1', callTaker: '1001' }, { seat: 'ward' }]);
+  });
+});
+
+spec('the record of a place of a callback', (it) => {
+  it('ends although the store has it from before a power cut, after which generations begin anew', async () => {
+    const { store, records } = bench();
+    const place: CallbackNote = {
+      entryId: 'e',
+      callId: 'c',
+      department: 'fever',
+      priority: 0,
+      skills: [],
+      trigger: undefined,
+      number: '13800138000',
+      trunkId: 'main',
+      home: 'a',
+      arrivedWallMs: 5,
+      attempts: 0,
+      reason: 'asked',
+      state: 'waiting',
+    };
+    store.callback({ ...place, generation: 6 });
+    records.onCallback({ ...place, state: 'done', generation: 7 });
+    assert.equal(await store.findCallbacks('a', Infinity), []);
+  });
+});
+
+spec('the record of an emergency', (it) => {
+  it('has the number that made it one, and is that of an ordinary call when it is undone after the answer', async () => {
+    const { store, records, apply } = bench();
+    const triggerId = records.onTrigger(
+      'c',
+      { kind: 'number' },
+      { action: { kind: 'emergency' }, reason: REASON },
+      'done',
+    );
+    apply(
+      { kind: 'queued', place: URGENT, rule: '120' },
+      { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
+      { kind: 'legAnswered', legId: 'c-1', sdp: '' },
+      { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
+      { kind: 'joined', legId: 'c-1' },
+    );
+    assert.is((await store.findCall('c'))?.call.isEmergency, true);
+    apply({ kind: 'emergencyUndone' });
+    records.onUndone(triggerId);
+    const history = await store.findCall('c');
+    assert.is(history?.call.isEmergency, false);
+    const [trigger] = history?.triggers ?? [];
+    assert.equal([trigger?.input, trigger?.word, trigger?.outcome], ['number', '120', 'done']);
+    assert.ok(trigger?.undoneWallMs !== null);
+  });
+
+  it('says so although the caller gives up before anybody has answered', async () => {
+    const { store, apply } = bench();
+    apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
+    assert.is((await store.findCall('c'))?.call.isEmergency, true);
+  });
+
+  it('is closed by who goes on when the node has died between the end of the call and that of its record', async () => {
+    const ended = bench().apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
+    const partner = bench();
+    partner.records.onClosed(ended, 'abandoned', undefined);
+    const { call } = (await partner.store.findCall('c')) ?? {};
+    assert.equal([call?.endReason, call?.isEmergency, call?.department], ['abandoned', true, 'emergency']);
+  });
+});

@@ -1,0 +1,64 @@
+import type { IncomingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
+import { Peers } from '../../../../../appliance/call-control/inbound/caller-identification.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import type { TelephonyTrunk } from '../../../../../firmware-config/schema/telephony.js';
+import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const { telephony } = parseExampleCalls(parseSite(exampleSite()));
+const [main, backup] = telephony.trunks as [TelephonyTrunk, TelephonyTrunk];
+const CARRIER = '10.77.0.20';
+
+type Caller = Pick<IncomingCall, 'source' | 'listeningPort' | 'dialled' | 'user'>;
+
+/** Over a connection from a port that says nothing. */
+function over(protocol: string, more: Partial<Caller> = {}): Caller {
+  const source = { address: CARRIER, port: 41_234, protocol };
+  return { source, listeningPort: 5060, dialled: '01065129000', user: undefined, ...more };
+}
+
+function trunkOf(call: Caller, ...trunks: readonly TelephonyTrunk[]): string | undefined {
+  const peer = new Peers({ ...telephony, trunks: [...trunks] }).find(call);
+  return peer?.kind === 'trunk' ? peer.trunk.id : peer?.kind;
+}
+
+spec('who is calling', (it) => {
+  it('is a seat by its password, a trunk by its address, and otherwise nobody', () => {
+    assert.is(trunkOf(over('udp', { user: '8001' }), main), 'seat');
+    assert.is(trunkOf(over('udp'), main), 'main');
+    const source = { address: '10.77.0.21', port: 5060, protocol: 'udp' };
+    assert.is(trunkOf(over('udp', { source }), main), undefined);
+    assert.is(trunkOf(over('udp', { source: { ...source, address: '::1' } }), main), undefined);
+  });
+
+  it('is nobody who only says what a carrier would say', () => {
+    const registering = { ...main, kind: 'registering', user: 'ward' } as const;
+    const source = { address: '10.77.0.21', port: 5060, protocol: 'tcp' };
+    assert.is(trunkOf(over('tcp', { source, dialled: 'ward', listeningPort: 5060 }), registering), undefined);
+  });
+
+  it('is the trunk that listens where the carrier says, over connections from any port', () => {
+    const both = [main, backup].map((trunk) => ({ ...trunk, transport: 'tcp' as const }));
+    assert.is(trunkOf(over('tcp', { listeningPort: 5070 }), ...both), 'backup');
+    assert.is(trunkOf(over('tcp', { listeningPort: 5060 }), ...both), 'main');
+    assert.is(trunkOf(over('tcp', { listeningPort: 9 }), ...both), 'main', 'the first when nothing fits');
+  });
+
+  it('is the trunk from whose port a datagram comes, whatever it says', () => {
+    const source = { address: CARRIER, port: 5070, protocol: 'udp' };
+    assert.is(trunkOf(over('udp', { source, listeningPort: 5060 }), main, backup), 'backup');
+  });
+
+  it('is the trunk of that transport, and before all the one whose registered Contact is called', () => {
+    const secure = { ...backup, port: 5060, transport: 'tls' } as const;
+    assert.is(trunkOf(over('tls'), main, secure), 'backup');
+    assert.is(trunkOf(over('udp'), main, secure), 'main');
+    const [one, other] = [
+      { ...main, kind: 'registering', user: 'ward-1' } as const,
+      { ...backup, kind: 'registering', user: 'ward-2', port: 5060 } as const,
+    ];
+    assert.is(trunkOf(over('tcp', { dialled: 'ward-2' }), one, other), 'backup');
+    assert.is(trunkOf(over('tls', { dialled: 'ward-1' }), one, { ...other, transport: 'tls' }), 'main');
+  });
+});

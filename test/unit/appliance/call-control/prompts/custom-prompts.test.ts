@@ -1,0 +1,44 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { PromptFiles } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
+import { RecordedPrompts } from '../../../../../appliance/call-control/prompts/custom-prompts.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { openLog } from '../../../../../cluster/base/log.js';
+import { assert, spec } from '../../../../support/spec.js';
+import { notYet, waitFor } from '../../../../support/wait.js';
+
+spec('recorded prompts', (it) => {
+  it('are played from the next look on in place of the built-in ones; a list that is torn changes nothing', async (t) => {
+    const recordings = await mkdtemp(join(tmpdir(), 'recordings-'));
+    t.defer(() => rm(recordings, { recursive: true }));
+    const recordingsIndex = join(recordings, 'index.json');
+    const clock = new FakeClock();
+    const log = openLog({ name: 'test', destination: { write: () => true } });
+    const recorded = await RecordedPrompts.start({ files: { recordings, recordingsIndex }, clock, log });
+    const prompts = new PromptFiles(
+      '/built-in',
+      () => ['zh', 'en'],
+      (prompt) => recorded.find(prompt),
+    );
+    t.defer(() => {
+      recorded.stop();
+    });
+    assert.equal(prompts.spoken('greeting'), ['/built-in/zh-CN/greeting.wav', '/built-in/en/greeting.wav']);
+    const isPlayed = async (file: string): Promise<void> => {
+      await waitFor('the recording is played', async () => {
+        await clock.advance(1000);
+        const [first] = prompts.spoken('greeting');
+        return first === file || notYet(String(first));
+      });
+    };
+    await writeFile(recordingsIndex, '{"zh-CN/greeting":"abc"}');
+    await isPlayed(`${recordings}/abc.wav`);
+    await writeFile(recordingsIndex, '{"zh-CN/gre');
+    await clock.advance(1000);
+    await isPlayed(`${recordings}/abc.wav`);
+    assert.is(prompts.spoken('greeting')[1], '/built-in/en/greeting.wav');
+    await rm(recordingsIndex);
+    await isPlayed('/built-in/zh-CN/greeting.wav');
+  });
+});

@@ -1,0 +1,47 @@
+import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import { ClosingTime } from '../../../../../appliance/call-control/routing/after-hours.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { assert, spec } from '../../../../support/spec.js';
+import { QueueBench } from '../acd/model/queue-bench.js';
+
+/** Appointments are made until 18:00; then reception stands in. */
+const { routing } = parseExampleCalls(parseSite(exampleSite()));
+
+spec('who waits when his department closes', (it) => {
+  it('goes to who stands in when the last call-taker has left, an emergency does not', async () => {
+    const clock = new FakeClock();
+    const bench = new QueueBench();
+    const said: string[] = [];
+    bench.seat('s1', { state: 'talking' });
+    bench.arrive('c1');
+    bench.arrive('e1', { trigger: 'number' });
+    const place = { departmentId: 'appointments' } as CallState['place'];
+    const call = (callId: string) => ({
+      state: { place } as CallState,
+      apply: ({ kind }: CallEvent) => void said.push(`${callId} ${kind}`),
+    });
+    let minutes = 18 * 60 - 1;
+    const closing = new ClosingTime({
+      routing: () => routing,
+      now: () => ({ date: '2026-11-26', weekday: 4, minutes }),
+      queue: () => bench.state,
+      running: () => new Map(['c1', 'e1'].map((callId) => [callId, call(callId)])),
+      clock,
+    });
+    closing.start();
+    minutes += 1;
+    await clock.advance(60_000);
+    assert.equal(said, [], 'somebody is there');
+    bench.seat('s1', { state: 'loggedOut' });
+    minutes -= 1;
+    await clock.advance(60_000);
+    assert.equal(said, [], 'it is open');
+    minutes += 1;
+    await clock.advance(60_000);
+    assert.equal(said, ['c1 movedByTrigger']);
+    closing.stop();
+  });
+});

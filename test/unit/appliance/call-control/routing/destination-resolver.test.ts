@@ -1,0 +1,86 @@
+import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
+import type { CallState, Party } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import { RouteFinder } from '../../../../../appliance/call-control/routing/destination-resolver.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const { routing, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
+const PLACE = { departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
+const CALLBACK = {
+  entryId: 'e',
+  place: PLACE,
+  number: '13800000000',
+  trunkId: 'main',
+  ofCallId: 'c0',
+  attempts: 1,
+};
+
+const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800000000' } as const;
+
+function display(
+  more: Partial<CallState>,
+  language: 'zh' | 'en' = 'zh',
+  party: Party = PATIENT,
+): { readonly number: string | undefined; readonly name: string | undefined } {
+  const prompts = { ...telephony.prompts, languageOrder: [language] };
+  const finder = new RouteFinder({
+    telephony: { ...telephony, prompts },
+    routing: () => routing,
+    addresses: new Map(),
+    seats: {
+      findSeat: (id) => telephony.seats.find((seat) => seat.id === id),
+      devicesOf: () => [['sip:8005@a']],
+      callTakerOf: () => undefined,
+      isBusy: () => false,
+    },
+    credentialsOf: () => undefined,
+  });
+  const state = openCall(
+    {
+      callId: 'c',
+      sipCallId: 's',
+      home: 'a',
+      direction: 'inbound',
+      mediaCallId: 'm',
+      sdp: '',
+      dialled: '1',
+      party,
+    },
+    0,
+  );
+  const from = finder.find({ kind: 'seat', seatId: 'seat-8005' }, { ...state, ...more })?.from;
+  return { number: from?.number, name: from?.name };
+}
+
+const shown = (...facts: Parameters<typeof display>): string | undefined => display(...facts).name;
+
+spec('the display of a phone that rings', (it) => {
+  it('says which department was called, in the language of the house', () => {
+    assert.is(shown({ departmentId: 'reception', place: PLACE }), '总机');
+    assert.is(shown({ departmentId: 'reception', place: PLACE }, 'en'), 'Reception');
+    assert.is(shown({}), undefined);
+  });
+
+  it('says that it is an emergency before all else', () => {
+    const place = { ...PLACE, trigger: 'key 1' };
+    assert.is(shown({ departmentId: 'reception', place }), '急 总机');
+  });
+
+  it('has no number of a caller who withholds it, but in an emergency, and says that it is withheld', () => {
+    const party = { ...PATIENT, number: '', withheldNumber: '13800000000' };
+    const ordinary = { departmentId: 'reception', place: PLACE };
+    assert.equal(display(ordinary, 'zh', party), { number: '', name: '号码隐藏 总机' });
+    const urgent = { number: '13800000000', name: 'EMERGENCY number withheld Reception' };
+    const place = { ...PLACE, trigger: 'key 1' };
+    assert.equal(display({ ...ordinary, place }, 'en', party), urgent);
+    assert.equal(display({ departmentId: 'reception', isEmergency: true }, 'en', party), urgent);
+    assert.equal(display(ordinary, 'en', { ...PATIENT, number: '' }).number, '');
+  });
+
+  it('says why somebody is called back', () => {
+    const callback = { ...CALLBACK, reason: 'lost' } as const;
+    assert.is(shown({ departmentId: 'reception', callback }), '断线回电 总机');
+  });
+});

@@ -1,0 +1,37 @@
+import { localTimeOf } from '../../../../../../appliance/call-control/routing/local-time.js';
+import { closedUntil } from '../../../../../../appliance/call-control/routing/model/business-hours.js';
+import type { BusinessHours } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
+import { assert, spec } from '../../../../../support/spec.js';
+
+/** Saturdays only in the morning; the Monday after is a holiday. */
+const HOURS: BusinessHours = {
+  weekly: [
+    { days: [1, 2, 3, 4, 5], from: '08:00', to: '12:00' },
+    { days: [1, 2, 3, 4, 5], from: '13:30', to: '18:00' },
+    { days: [6], from: '08:00', to: '12:00' },
+  ],
+  exceptions: [{ date: '2026-11-30', hours: [] }],
+};
+
+const at = (text: string): number => new Date(text).getTime();
+
+function opens(text: string, hours: BusinessHours | undefined = HOURS): string {
+  const wallMs = closedUntil(hours, at(text), localTimeOf);
+  if (wallMs === undefined) return 'open';
+  const { date, minutes } = localTimeOf(wallMs);
+  return `${date} ${String(minutes / 60)}`;
+}
+
+spec('a department that is closed', (it) => {
+  it('opens after lunch, on the next day, or after the holidays', () => {
+    assert.is(opens('2026-11-26T09:00'), 'open');
+    assert.is(opens('2026-11-26T12:10'), '2026-11-26 13.5');
+    assert.is(opens('2026-11-26T22:00'), '2026-11-27 8');
+    assert.is(opens('2026-11-28T17:00'), '2026-12-01 8');
+  });
+
+  it('is one that has hours, and is asked again when it has none in sight', () => {
+    assert.is(closedUntil(undefined, at('2026-11-26T03:00'), localTimeOf), undefined);
+    assert.ok((closedUntil({ weekly: [], exceptions: [] }, 0, localTimeOf) ?? 0) > 0);
+  });
+});

@@ -1,0 +1,220 @@
+import { EventEmitter } from 'node:events';
+import type { EarlyMedia } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import type { OutgoingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
+import { OutgoingLeg } from '../../../../../appliance/call-control/signalling/outgoing-leg.js';
+import type {
+  SrfApi,
+  SrfDialog,
+  SrfRequest,
+} from '../../../../../appliance/call-control/signalling/srf-types.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+interface Progress {
+  readonly cbRequest: (error: unknown, request: SrfRequest) => void;
+  readonly cbProvisional: (response: { readonly status: number; readonly body?: string }) => void;
+}
+
+/** An INVITE at a contact. */
+interface Invite extends Progress {
+  readonly answer: () => void;
+  /** @param contact of a redirection */
+  readonly fail: (status: number, contact?: string) => void;
+}
+
+class Bench {
+  readonly clock = new FakeClock();
+  readonly said: string[] = [];
+  readonly invites = new Map<string, Invite>();
+  /** The connection to the SIP engine. */
+  readonly engine = new EventEmitter();
+  readonly leg: OutgoingLeg;
+  /** How often nobody had said a word. */
+  unheard = 0;
+
+  constructor(call: Partial<OutgoingCall>) {
+    const whole: OutgoingCall = {
+      legId: 'c-1',
+      devices: [],
+      sdp: '',
+      localAddress: undefined,
+      headers: {},
+      credentials: undefined,
+      from: { number: '1', name: undefined },
+      ringMs: 60_000,
+      ...call,
+    };
+    const srf = {
+      _app: { client: { mapServer: new Map([[this.engine, {}]]) } },
+      createUAC: (uri: string, _options: unknown, progress: Progress) => this.#invite(uri, progress),
+    };
+    const events = {
+      onRinging: (early?: EarlyMedia) => this.said.push(`rings ${early?.sdp ?? ''}`.trim()),
+      onUnheard: () => {
+        this.unheard += 1;
+      },
+      onAnswered: (_dialog: SrfDialog, said: string) => this.said.push(`answered ${said}`.trim()),
+      onFailed: (status: number, forwardTo = '') =>
+        this.said.push(`failed ${String(status)} ${forwardTo}`.trim()),
+    };
+    this.leg = new OutgoingLeg(srf as unknown as SrfApi, whole, events, this.clock);
+    this.leg.start();
+  }
+
+  #invite(uri: string, progress: Progress): Promise<SrfDialog> {
+    const name = uri.replace('sip:', '');
+    this.said.push(`INVITE ${name}`);
+    return new Promise((resolve, reject) => {
+      const dialog = { destroy: () => Promise.resolve(this.said.push(`BYE ${name}`)) };
+      const answer = (): void => {
+        resolve(dialog as unknown as SrfDialog);
+      };
+      const fail = (status: number, contact?: string): void => {
+        const res = { has: () => contact !== undefined, get: () => contact };
+        reject(Object.assign(new Error('refused'), { status, res }));
+      };
+      this.invites.set(name, { ...progress, answer, fail });
+      progress.cbRequest(undefined, {
+        cancel: ({ headers }: { headers?: object }) =>
+          this.said.push(`CANCEL ${name}${headers === undefined ? '' : ' taken'}`),
+      } as unknown as SrfRequest);
+    });
+  }
+
+  at(name: string): Invite {
+    const invite = this.invites.get(name);
+    if (invite === undefined) throw new Error(`${name} was not called`);
+    return invite;
+  }
+
+  async pass(ms: number): Promise<string> {
+    await this.clock.advance(ms);
+    return this.said.splice(0).join(', ');
+  }
+}
+
+spec('an INVITE of ours', (it) => {
+  it('rings again when the SIP engine is back that died, and has not failed meanwhile', async () => {
+    const bench = new Bench({ devices: [['sip:a'], ['sip:b']] });
+    bench.at('a').cbProvisional({ status: 180 });
+    assert.is(await bench.pass(1000), 'INVITE a, INVITE b, rings');
+    bench.leg.ringAgain();
+    bench.engine.emit('close');
+    assert.is(await bench.pass(1000), '', 'both ring still, as far as we know');
+    bench.leg.ringAgain();
+    assert.is(await bench.pass(1000), 'INVITE a, INVITE b');
+    bench.at('b').answer();
+    assert.is(await bench.pass(0), 'CANCEL a taken, answered');
+  });
+
+  it('rings again at a phone that is busy with the INVITE of the engine before', async () => {
+    const bench = new Bench({ devices: [['sip:a']] });
+    bench.engine.emit('close');
+    await bench.pass(0);
+    bench.leg.ringAgain();
+    await bench.pass(0);
+    bench.at('a').fail(486);
+    assert.is(await bench.pass(600), 'INVITE a');
+    await bench.pass(6000);
+    bench.at('a').fail(486);
+    assert.is(await bench.pass(600), 'failed 486');
+  });
+
+  it('rings again at a phone that is busy with the INVITE of a process that has died', async () => {
+    const bench = new Bench({ devices: [['sip:a']], oldInviteUntilMs: 2000 });
+    bench.at('a').fail(486);
+    assert.is(await bench.pass(600), 'INVITE a, INVITE a');
+    await bench.pass(2000);
+    bench.at('a').fail(486);
+    assert.is(await bench.pass(600), 'failed 486', 'he talks to somebody');
+  });
+
+  it('says where a phone sends its callers', async () => {
+    const bench = new Bench({ devices: [['sip:a'], ['sip:b']] });
+    bench.at('a').fail(302, '"Ward" <sip:8003@10.77.0.11>;q=1');
+    bench.at('b').fail(486);
+    assert.is(await bench.pass(0), 'INVITE a, INVITE b, failed 486 8003');
+  });
+
+  it('says once what the other side says before it answers', async () => {
+    const bench = new Bench({ devices: [['sip:a']] });
+    for (const body of ['v=0\r\n', 'v=0\r\n', '']) bench.at('a').cbProvisional({ status: 183, body });
+    assert.is(await bench.pass(0), 'INVITE a, rings v=0, rings');
+    bench.at('a').answer();
+    assert.is(await bench.pass(0), 'answered v=0', 'the answer need not say it again');
+  });
+
+  it('says again and again that nobody has said a word, until somebody has', async () => {
+    const bench = new Bench({ devices: [['sip:a']] });
+    const unheardAfter = async (ms: number): Promise<number> => {
+      await bench.pass(ms);
+      return bench.unheard;
+    };
+    assert.equal([await unheardAfter(1900), await unheardAfter(200), await unheardAfter(2000)], [0, 1, 2]);
+    bench.at('a').cbProvisional({ status: 100 });
+    assert.is(await unheardAfter(10_000), 2);
+    const other = new Bench({ devices: [['sip:a']] });
+    other.engine.emit('close');
+    await other.pass(10_000);
+    assert.is(other.unheard, 0, 'it is the engine that is away');
+    other.leg.cancel();
+  });
+
+  it('has failed when the SIP engine does not come back for as long as it may ring', async () => {
+    const bench = new Bench({ devices: [['sip:a']] });
+    bench.engine.emit('close');
+    assert.is(await bench.pass(60_000), 'INVITE a, failed 408');
+  });
+
+  it('leaves a contact that says nothing for the next one, and does not keep it when it answers late', async () => {
+    const bench = new Bench({ devices: [['sip:old', 'sip:new']] });
+    assert.is(await bench.pass(2900), 'INVITE old');
+    assert.is(await bench.pass(200), 'CANCEL old, INVITE new');
+    bench.at('old').answer();
+    assert.is(await bench.pass(0), 'BYE old');
+    bench.at('new').answer();
+    assert.is(await bench.pass(0), 'answered');
+  });
+
+  it('does so at each device, also while another one rings', async () => {
+    const bench = new Bench({ devices: [['sip:desk'], ['sip:old', 'sip:new']] });
+    assert.is(await bench.pass(100), 'INVITE desk, INVITE old');
+    bench.at('desk').cbProvisional({ status: 180 });
+    assert.is(await bench.pass(3000), 'rings, CANCEL old, INVITE new');
+  });
+
+  it('waits for whoever has said a word, and for the last one to the end', async () => {
+    const bench = new Bench({ devices: [['sip:old', 'sip:new']] });
+    bench.at('old').cbProvisional({ status: 100 });
+    assert.is(await bench.pass(50_000), 'INVITE old');
+    const last = new Bench({ devices: [['sip:only']] });
+    assert.is(await last.pass(31_000), 'INVITE only');
+  });
+
+  it('says early that a trunk is dead when there is another', async () => {
+    const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
+    assert.is(await bench.pass(3000), 'INVITE trunk, CANCEL trunk, failed 408');
+  });
+
+  it('says so of a trunk whose next machine is there and whose line is dead, later', async () => {
+    const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
+    bench.at('trunk').cbProvisional({ status: 100 });
+    assert.is(await bench.pass(11_900), 'INVITE trunk');
+    assert.is(await bench.pass(100), 'CANCEL trunk, failed 408');
+    const slow = new Bench({ devices: [['sip:trunk']], hasBackup: true });
+    slow.at('trunk').cbProvisional({ status: 100 });
+    await slow.pass(8000);
+    slow.at('trunk').cbProvisional({ status: 183 });
+    assert.is(await slow.pass(30_000), 'rings');
+  });
+
+  it('that rings for too long was not taken by a person: no other trunk shall be tried', async () => {
+    const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
+    bench.at('trunk').cbProvisional({ status: 180 });
+    assert.is(await bench.pass(60_000), 'INVITE trunk, rings, CANCEL trunk, failed 480');
+    const carrier = new Bench({ devices: [['sip:trunk', 'sip:other']], hasBackup: true });
+    carrier.at('trunk').cbProvisional({ status: 183 });
+    carrier.at('trunk').fail(408);
+    assert.is(await carrier.pass(0), 'INVITE trunk, rings, failed 480');
+  });
+});

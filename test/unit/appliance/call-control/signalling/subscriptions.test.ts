@@ -1,0 +1,73 @@
+import { EventEmitter } from 'node:events';
+import type { SignallingListener } from '../../../../../appliance/call-control/ports/signalling-port.js';
+import type {
+  SrfApi,
+  SrfRequest,
+  SrfResponse,
+} from '../../../../../appliance/call-control/signalling/srf-types.js';
+import { Subscriptions } from '../../../../../appliance/call-control/signalling/subscriptions.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { openLog } from '../../../../../cluster/base/log.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const log = openLog({ name: 'test', level: 'silent' });
+
+/** A phone that has subscribed, and answers each NOTIFY so. */
+async function subscribed(status: number, event = 'dialog') {
+  const said: string[] = [];
+  /** Event of each NOTIFY. */
+  const told: (string | undefined)[] = [];
+  const sent: Readonly<Record<string, string>> = { Authorization: 'Digest username="8001"', Event: event };
+  const dialog = Object.assign(new EventEmitter(), {
+    id: 'd',
+    request: ({ headers }: { readonly headers: Readonly<Record<string, string>> }) => {
+      told.push(headers['Event']);
+      return Promise.resolve({ status });
+    },
+  });
+  const srf = {
+    createUAS: () => Promise.resolve(dialog),
+    removeDialog: () => said.push('removed'),
+  };
+  const listener = {
+    onSubscribe: ({ event: name }: { readonly event: string }) => (name === 'dialog' ? 202 : 489),
+    onSubscribed: () => said.push('subscribed'),
+    onUnsubscribed: () => said.push('unsubscribed'),
+  };
+  const request = {
+    uri: 'sip:8002@a',
+    has: (name: string) => name in sent,
+    get: (name: string) => sent[name],
+  };
+  const clock = new FakeClock();
+  const subscriptions = new Subscriptions(srf as unknown as SrfApi, clock, log);
+  subscriptions.onSubscribe(
+    request as unknown as SrfRequest,
+    new EventEmitter() as SrfResponse,
+    listener as unknown as SignallingListener,
+  );
+  await clock.advance(0);
+  subscriptions.notify('d', { contentType: 'text/plain', body: '' });
+  await clock.advance(0);
+  return { subscriptions, said, told };
+}
+
+spec('a subscription', (it) => {
+  it('goes on as long as the phone takes what it is told', async () => {
+    const { subscriptions, said } = await subscribed(200);
+    assert.equal([subscriptions.has('d'), said], [true, ['subscribed']]);
+  });
+
+  it('is told under the id that the phone has given it, and under no other parameter (RFC 6665 8.2.1)', async () => {
+    const { told } = await subscribed(200, 'Dialog; sla ; id=7');
+    assert.equal(told, ['dialog;id=7']);
+    assert.equal((await subscribed(200)).told, ['dialog']);
+  });
+
+  it('is over when the phone knows nothing of it, or is not there (RFC 6665 4.2.2)', async () => {
+    for (const status of [481, 408]) {
+      const { subscriptions, said } = await subscribed(status);
+      assert.equal([subscriptions.has('d'), said], [false, ['subscribed', 'removed', 'unsubscribed']]);
+    }
+  });
+});

@@ -1,0 +1,130 @@
+import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
+import { wayOver } from '../../../../../appliance/call-control/routing/destination-resolver.js';
+import { TrunkLines, type LinesInUse } from '../../../../../appliance/call-control/trunks/trunk-capacity.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import type { TelephonyTrunk } from '../../../../../firmware-config/schema/telephony.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()));
+const [main] = telephony.trunks as [TelephonyTrunk];
+const trunks = [
+  { ...main, callsMax: 3 },
+  { ...main, id: 'backup', backupFor: 'main', callsMax: 1, isEmergencyTrunk: false },
+  { ...main, id: 'last', backupFor: 'backup', callsMax: 9 },
+];
+
+function callOver(trunkId: string): CallState {
+  const facts = { callId: 'c', sipCallId: 'i', home: 'a', mediaCallId: 'm', sdp: '', dialled: '1' };
+  return openCall({ ...facts, direction: 'inbound', party: { kind: 'trunk', trunkId, number: '1' } }, 0);
+}
+
+class Bench {
+  readonly clock = new FakeClock();
+  readonly told: LinesInUse[] = [];
+  calls: CallState[] = [];
+  isPartnerThere = true;
+  down: readonly string[] = [];
+  readonly lines = new TrunkLines({
+    trunks,
+    reserve: 1,
+    clock: this.clock,
+    watch: {
+      inOrder: (ids) =>
+        [...ids].sort((a, b) => Number(this.down.includes(a)) - Number(this.down.includes(b))),
+    },
+    calls: () => this.calls,
+    isPartnerThere: () => this.isPartnerThere,
+    onTell: (lines) => this.told.push(lines),
+  });
+
+  choose(isEmergency = false): string {
+    return this.lines.choose(['main'], isEmergency).join(' ');
+  }
+}
+
+spec('lines of the carriers', (it) => {
+  it('are those of the trunk, then of its backups; one that is down is tried last', () => {
+    const bench = new Bench();
+    assert.is(bench.choose(), 'main backup last');
+    bench.down = ['main'];
+    assert.is(bench.choose(), 'backup last main');
+  });
+
+  it('are kept free for emergencies on the trunks that take them, and on no others', () => {
+    const bench = new Bench();
+    bench.calls = [callOver('main'), callOver('main')];
+    assert.is(bench.lines.isFull('main'), true, 'one of its three is left');
+    assert.is(bench.choose(), 'backup last');
+    assert.is(bench.choose(true), 'backup last main');
+    assert.is(bench.lines.isFull('backup'), false);
+    bench.calls.push(callOver('backup'));
+    assert.is(bench.choose(), 'last');
+  });
+
+  it('are counted over both nodes, for as long as the partner is there', () => {
+    const bench = new Bench();
+    bench.calls = [callOver('main')];
+    bench.lines.onPartner({ main: 1 });
+    assert.is(bench.lines.isFull('main'), true);
+    bench.isPartnerThere = false;
+    assert.is(bench.lines.isFull('main'), false);
+  });
+
+  it('are known to be all in use since the first look that found none, until one is free', async (t) => {
+    const bench = new Bench();
+    t.defer(() => {
+      bench.lines.stop();
+    });
+    bench.lines.start();
+    bench.calls = [callOver('backup')];
+    await bench.clock.advance(1000);
+    const sinceWallMs = bench.clock.wallMs();
+    await bench.clock.advance(5000);
+    assert.is(bench.lines.fullSinceWallMs('backup'), sinceWallMs);
+    assert.is(bench.lines.fullSinceWallMs('main'), undefined);
+    bench.calls = [];
+    await bench.clock.advance(1000);
+    assert.is(bench.lines.fullSinceWallMs('backup'), undefined);
+  });
+
+  it('are told to the partner when they have changed', async (t) => {
+    const bench = new Bench();
+    t.defer(() => {
+      bench.lines.stop();
+    });
+    bench.lines.start();
+    await bench.clock.advance(3000);
+    bench.calls = [callOver('main')];
+    await bench.clock.advance(3000);
+    bench.calls = [];
+    await bench.clock.advance(1000);
+    assert.equal(bench.told, [{ main: 1 }, {}]);
+  });
+});
+
+spec('the way over a trunk', (it) => {
+  const { numberPlan } = routing;
+
+  it('has numbers as its carrier wants them, of who is called and of who calls', () => {
+    const over = (numberFormat: 'e164' | 'national') =>
+      wayOver({ ...main, numberFormat }, '+861088880000', '13800138000', numberPlan);
+    assert.equal(over('e164').devices, [['sip:+861088880000@10.77.0.20:5060']]);
+    assert.is(over('e164').from.number, '+8613800138000');
+    const national = over('national');
+    assert.equal(national.devices, [['sip:01088880000@10.77.0.20:5060']]);
+    assert.is(national.from.number, '13800138000');
+    assert.equal(national.headers, { 'P-Asserted-Identity': '<sip:01065129000@localhost>' });
+  });
+
+  it('shows nobody who has withheld his number, and asks the carrier for the same', () => {
+    for (const caller of ['', 'anonymous']) {
+      const { from, headers } = wayOver(main, '120', caller, numberPlan);
+      assert.is(from.number, 'anonymous');
+      assert.equal(headers, { 'P-Asserted-Identity': '<sip:+861065129000@localhost>', Privacy: 'id' });
+    }
+  });
+});

@@ -1,0 +1,105 @@
+/** What the hospital changes in the panel of how its callers are served. */
+import type { TSchema } from 'typebox';
+import { isOperatingError } from '../../../../cluster/base/errors.js';
+import { checkRoutingChange } from '../../../../firmware-config/validate/check-routing-change.js';
+import { checkSettingsChange } from '../../../../firmware-config/validate/check-settings-change.js';
+import type { Problem } from '../../../../firmware-config/validate/problems.js';
+import { SettingsSchema, type Settings } from '../../../../firmware-config/schema/settings.js';
+import { openSealed } from '../../../../firmware-config/load/sealed-config.js';
+import { settingsOf, withSettings } from '../../../../firmware-config/derive/settings.js';
+import { LIMITS, ORDINARY_QUEUE } from '../../../../web-admin/features/settings/model/settings-limits.js';
+import { TELEPHONY_DEFAULTS } from '../../../../firmware-config/defaults/telephony-defaults.js';
+import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '../../../support/example-calls.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const site = parseSite(exampleSite());
+const { telephony, routing } = parseExampleCalls(site);
+const settings = settingsOf(telephony);
+const QUEUE = { departmentId: 'reception', strategy: 'ringAll', ringMs: 20_000, maxWaitMs: 60_000 } as const;
+
+const check = (input: unknown): string => checkSettingsChange(input, telephony, { routing, site });
+
+function pathsOf(work: () => unknown): readonly string[] {
+  try {
+    work();
+    return [];
+  } catch (error) {
+    if (!isOperatingError(error, 'CONFIG_INVALID')) throw error;
+    return (error.details['problems'] as readonly Problem[]).map(({ path }) => path);
+  }
+}
+
+interface Bounded {
+  readonly minimum?: number;
+  readonly maximum?: number;
+}
+
+/** `queues.ringMs` is a field of each queue. */
+function schemaAt(path: string): Bounded {
+  const parts = path.split('.');
+  const found = parts.reduce<TSchema>((schema, part) => {
+    const { properties, items } = schema as { properties?: Record<string, TSchema>; items?: TSchema };
+    const fields = properties ?? (items as { properties?: Record<string, TSchema> } | undefined)?.properties;
+    return fields?.[part] ?? {};
+  }, SettingsSchema);
+  return found;
+}
+
+spec('settings of the hospital', (it) => {
+  it('are a part of the telephony document, which stays as it is beside them', () => {
+    assert.equal(withSettings(telephony, settings), telephony);
+    const named = { ...settings, hospital: { zh: '仁和医院', en: 'Renhe Hospital' } };
+    assert.equal(settingsOf(withSettings(telephony, named)), named);
+    assert.equal(withSettings(withSettings(telephony, named), settings), telephony);
+  });
+
+  it('are sealed when they are right', () => {
+    const changed: Settings = { ...settings, queues: [QUEUE], wrapUpMs: 5000 };
+    const { document, isSealed } = openSealed('settings', JSON.parse(check(changed)));
+    assert.equal([document, isSealed], [changed, true]);
+  });
+
+  it('are refused with each field: out of bounds, against each other, unknown, and what is not theirs to change', () => {
+    assert.equal(
+      pathsOf(() => check({ ...settings, wrapUpMs: -1 })),
+      ['wrapUpMs'],
+    );
+    const queues = [{ ...QUEUE, maxWaitMs: 15_000 }];
+    assert.equal(
+      pathsOf(() => check({ ...settings, queues })),
+      ['queues[0].maxWaitMs'],
+    );
+    const lost = [{ ...QUEUE, overflowTo: 'nowhere' }];
+    assert.equal(
+      pathsOf(() => check({ ...settings, queues: lost })),
+      ['queues[0].overflowTo'],
+    );
+    assert.equal(
+      pathsOf(() => check({ ...settings, seats: [] })),
+      ['seats'],
+    );
+  });
+
+  it('keep nobody from removing a department of the routing', () => {
+    const travel = { id: 'travel', names: { zh: '旅行门诊', en: 'Travel clinic' } };
+    const queues = [{ ...QUEUE, departmentId: travel.id }];
+    const more = { ...routing, departments: [...routing.departments, travel] };
+    const sealed = checkSettingsChange({ ...settings, queues }, telephony, { routing: more, site });
+    const { document } = openSealed('settings', JSON.parse(sealed));
+    const served = withSettings(telephony, document as Settings);
+    assert.equal(
+      pathsOf(() => checkRoutingChange(routing, served, site)),
+      [],
+    );
+  });
+
+  it('have the bounds and defaults that the page knows', () => {
+    assert.equal({ ...ORDINARY_QUEUE }, { ...TELEPHONY_DEFAULTS.queue });
+    for (const [path, [least, most]] of Object.entries(LIMITS)) {
+      const { minimum, maximum } = schemaAt(path);
+      assert.equal([path, minimum, maximum], [path, least, most]);
+    }
+  });
+});

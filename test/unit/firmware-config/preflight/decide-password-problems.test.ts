@@ -1,0 +1,30 @@
+import { decidePasswordProblems } from '../../../../firmware-config/preflight/decide-password-problems.js';
+import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
+import { makeHa1 } from '../../../../firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '../../../support/example-calls.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const { telephony } = parseExampleCalls(parseSite(exampleSite()));
+
+spec('the password of a phone', (it) => {
+  it('is not what everybody tries first', () => {
+    const withPassword = (password: string) => ({
+      ...telephony,
+      seats: telephony.seats.map((seat) =>
+        seat.extension === '8002' ? { ...seat, ha1: makeHa1(seat.user, telephony.realm, password) } : seat,
+      ),
+    });
+    for (const password of ['8002', '1234', '123456'])
+      assert.equal(
+        decidePasswordProblems(withPassword(password)).map(({ path }) => path),
+        ['telephony.seats[1].ha1'],
+        password,
+      );
+    assert.equal(decidePasswordProblems(withPassword('5f0c9a7d1be24c6688aa01f3')), []);
+  });
+
+  it('is right in the demonstration hospital', () => {
+    assert.equal(decidePasswordProblems(telephony), []);
+  });
+});

@@ -1,0 +1,37 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
+import { makeLastingCertificate } from '../../../../firmware-config/secrets/deterministic-certificate.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
+import {
+  makeLiveStateCertificate,
+  makeLiveStatePassword,
+  makeNonceKey,
+} from '../../../../firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '../../../support/example-calls.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const { telephony } = parseExampleCalls(parseSite(exampleSite()));
+
+spec('a certificate that lasts', (it) => {
+  it('is signed by its own key, and valid whatever the clock says', () => {
+    const { certificate, key } = makeLastingCertificate(Buffer.alloc(32, 7), 'wardline live state');
+    const x509 = new X509Certificate(certificate);
+    assert.is(x509.subject, 'CN=wardline live state');
+    assert.ok(x509.verify(x509.publicKey));
+    assert.ok(x509.checkPrivateKey(createPrivateKey(key)));
+    assert.ok(Date.parse(x509.validFrom) <= 0, x509.validFrom);
+    assert.match(x509.validTo, /^Dec 31 .* 9999/);
+  });
+
+  it('is the same for whoever has the secret, and another for anybody else', () => {
+    const made = makeLiveStateCertificate(telephony);
+    assert.equal(makeLiveStateCertificate(telephony), made);
+    assert.is.not(makeLiveStateCertificate({ sharedSecret: 'f'.repeat(64) }).key, made.key);
+  });
+
+  it('has a password beside it that fits into the address of a Redis, and is no other key', () => {
+    const password = makeLiveStatePassword(telephony);
+    assert.match(password, /^[0-9a-f]{64}$/);
+    assert.is.not(password, makeNonceKey(telephony));
+  });
+});

@@ -1,0 +1,105 @@
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { openLog } from '../../../../cluster/base/log.js';
+import { refusalOf } from '../../../../cluster/store/refusal.js';
+import { RqliteIdentity } from '../../../../cluster/store/identity/rqlite-identity.js';
+import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
+import { IdentityBook, mergeApprovals, mergeRevocations } from '../../../../web-admin/auth/identity-cache.js';
+import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const approval = (approvalId: string, revision: number): ApprovalRecord => ({
+  approvalId,
+  revision,
+  kind: 'general',
+  sentence: 's',
+  reason: 'r',
+  details: {},
+  requestedBy: 'li',
+  requestedWallMs: 1,
+  expiresWallMs: 2,
+  state: 'pending',
+  decidedBy: null,
+  decidedWallMs: null,
+  decisionNote: null,
+});
+
+spec('what two nodes know of people', (it) => {
+  it('of an approval is the later word, whoever has it', () => {
+    const [early, late] = [approval('x', 1), approval('x', 2)];
+    assert.equal(mergeApprovals([late], [early]), [late]);
+    assert.equal(mergeApprovals([early], [late]), [late]);
+    assert.is(mergeApprovals([approval('x', 1)], [approval('y', 1)]).length, 2);
+  });
+
+  it('of a revocation is the stricter one', () => {
+    const [early, late] = [1, 2].map((beforeWallMs) => ({ subject: 'li', beforeWallMs }));
+    if (early === undefined || late === undefined) throw new Error('two are made');
+    assert.equal(mergeRevocations([late], [early]), [late]);
+    assert.equal(mergeRevocations([early], [late]), [late]);
+  });
+});
+
+spec('what has been ended', (it) => {
+  it('is remembered as long as a session can live, and of a whole account always: a wall board has no last hour', async () => {
+    const clock = new FakeClock();
+    const store = new FakeIdentityStore();
+    const book = new IdentityBook({
+      store,
+      clock,
+      log: openLog({ name: 'test', destination: { write: () => undefined } }),
+      file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
+    });
+    await store.add({
+      accountId: 'board',
+      name: 'board',
+      displayName: '',
+      roles: ['wallBoard'],
+      departments: [],
+      passkeys: [],
+      isDisabled: false,
+      revision: 1,
+      changedBy: '',
+      changedWallMs: 0,
+    });
+    const endedWallMs = clock.wallMs();
+    for (const subject of ['board', 'a session']) store.revoke({ subject, beforeWallMs: endedWallMs });
+    const remembered = async (): Promise<readonly string[]> => {
+      await book.refresh();
+      return book.revocations.map(({ subject }) => subject);
+    };
+    await clock.advance(12 * 3_600_000);
+    assert.equal(await remembered(), ['board', 'a session']);
+    await clock.advance(3_600_000);
+    assert.equal(await remembered(), ['board']);
+  });
+});
+
+spec('a store that does not say who may log in', (it) => {
+  /** @returns level of each line in the log */
+  async function levelsOf(problem: string, forMs: number): Promise<readonly unknown[]> {
+    const clock = new FakeClock();
+    const lines: string[] = [];
+    const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
+    const refused = refusalOf('SELECT json FROM accounts', problem);
+    const store = { execute: () => Promise.reject(refused), query: () => Promise.reject(refused) };
+    const book = new IdentityBook({
+      store: new RqliteIdentity({ store, clock, deadlineMs: 1 }),
+      file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
+      clock,
+      log,
+    });
+    for (let passedMs = 0; passedMs <= forMs; passedMs += 2000) {
+      await book.refresh();
+      await clock.advance(2000);
+    }
+    return lines.map((line) => (JSON.parse(line) as { readonly level: unknown }).level);
+  }
+
+  it('is told once, as trouble, when it stays so', async () => {
+    assert.equal(await levelsOf('disk I/O error', 60_000), ['warn']);
+  });
+
+  it('is no trouble while it elects a leader, or gets its tables', async () => {
+    assert.equal(await levelsOf('no such table: accounts', 8000), []);
+  });
+});

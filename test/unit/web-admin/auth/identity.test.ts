@@ -1,0 +1,332 @@
+import { ABSOLUTE_MS, IDLE_MS } from '../../../../web-admin/auth/session-tokens.js';
+import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
+import { codeOf, post, type Answer } from '../../../support/panel/visit.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const PASSWORD = 'correct horse battery';
+const FIRST = { code: FIRST_CODE, name: 'Li.Na', displayName: '李娜', password: PASSWORD };
+
+/** The first account, up to its session. */
+async function begin(panel: OpenedPanel): Promise<{ readonly cookie: string; readonly key: string }> {
+  const second = await post(panel, '/api/session/first', FIRST);
+  const { body, cookie } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
+  const key = body.key ?? '';
+  const opened = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, cookie);
+  assert.is(opened.body.state, 'open');
+  return { cookie: opened.cookie, key };
+}
+
+const stateOf = async (panel: OpenedPanel, cookie: string): Promise<string | undefined> =>
+  (await post(panel, '/api/session', undefined, cookie)).body.state;
+
+spec('the way into the panel', (it) => {
+  it('begins with the one-time code, a password and an authenticator, and ends logged in', async () => {
+    const panel = await openPanel();
+    assert.is((await post(panel, '/api/session')).body.isFirst, true);
+    const { cookie } = await begin(panel);
+    const { body } = await post(panel, '/api/session', undefined, cookie);
+    assert.is(body.account?.name, 'li.na');
+    assert.equal(body.account?.roles, ['securityAdministrator', 'operations', 'dutyManager']);
+    assert.is((await post(panel, '/api/session')).body.isFirst, false);
+  });
+
+  it('is made once: neither the code nor another first account counts afterwards', async () => {
+    const panel = await openPanel();
+    await begin(panel);
+    const again = await post(panel, '/api/session/first', { ...FIRST, name: 'second' });
+    assert.is(again.status, 409);
+    assert.is(again.body.error?.code, 'PANEL_NOT_FIRST');
+  });
+
+  it("does not wait until this node's copy of the store has the account", async () => {
+    const panel = await openPanel();
+    const { book } = panel.identity.options;
+    panel.store.oldCopy = [];
+    await begin(panel);
+    const [account] = book.accounts;
+    assert.is(account?.revision, 2);
+    panel.store.oldCopy = account === undefined ? [] : [{ ...account, revision: 1 }];
+    await book.refresh();
+    assert.is(book.accounts[0]?.revision, 2, 'an older copy takes nothing back');
+  });
+
+  it('is closed for a wrong code, and says so at the field for a short password', async () => {
+    const panel = await openPanel();
+    const wrong = await post(panel, '/api/session/first', { ...FIRST, code: 'WRONG' });
+    assert.is(wrong.body.error?.code, 'PANEL_WRONG_FIRST_CODE');
+    const short = await post(panel, '/api/session/first', { ...FIRST, password: 'short', name: '!' });
+    assert.equal(
+      short.body.error?.fields?.map(({ path }) => path),
+      ['name', 'password'],
+    );
+  });
+
+  it('is locked for the desk alone where somebody guesses at the code', async () => {
+    const panel = await openPanel();
+    const codes = async (remoteAddress: string, code: string): Promise<readonly (string | undefined)[]> => {
+      const answers: (string | undefined)[] = [];
+      for (let tries = 0; tries < 6; tries += 1) {
+        const answer = await panel.server.inject({
+          method: 'POST',
+          url: '/api/session/first',
+          headers: panel.headers(),
+          remoteAddress,
+          payload: { ...FIRST, code },
+        });
+        answers.push(answer.json<Answer['body']>().error?.code);
+      }
+      return answers;
+    };
+    assert.is((await codes('10.77.0.66', 'WRONG')).at(-1), 'PANEL_LOCKED');
+    assert.is((await codes('10.77.0.67', FIRST_CODE))[0], undefined);
+  });
+
+  it('takes no password that is known or has the name of its owner, and the code is still good', async () => {
+    const panel = await openPanel();
+    for (const password of ['1q2w3e4r5t6y', 'passwordpassword', 'Wardline-2026', 'li.na20261218']) {
+      const { status, body } = await post(panel, '/api/session/first', { ...FIRST, password });
+      assert.equal([status, body.error?.code], [400, 'PANEL_WEAK_PASSWORD'], password);
+      assert.equal(
+        body.error?.fields?.map(({ path }) => path),
+        ['password'],
+      );
+    }
+    await begin(panel);
+  });
+
+  it('leads whoever was given a password to one of his own, and no further before', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    const given = { name: 'wang.fang', password: 'given by somebody else' };
+    const fields = { displayName: '王芳', roles: ['operations'], departments: [] };
+    assert.is((await post(panel, '/api/accounts', { ...given, ...fields }, cookie)).status, 200);
+    const second = await post(panel, '/api/session', given);
+    const { body, cookie: begun } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
+    const opened = await post(panel, '/api/session/totp', { code: codeOf(body.key ?? '', panel) }, begun);
+    const look = async (cookieOfHis = opened.cookie): Promise<number> => {
+      const headers = panel.headers(cookieOfHis);
+      return (await panel.server.inject({ url: '/api/live', headers })).statusCode;
+    };
+    assert.is(await look(), 403);
+    const passkey = await post(panel, '/api/passkeys/options', {}, opened.cookie);
+    assert.is(
+      passkey.body.error?.code,
+      'PANEL_PASSWORD_GIVEN',
+      'whoever has given it would have a key that stays',
+    );
+    const choose = (password: string): Promise<Answer> =>
+      post(panel, '/api/session/password', { old: given.password, password }, opened.cookie);
+    assert.is((await choose(given.password)).body.error?.code, 'PANEL_WEAK_PASSWORD');
+    const chosen = await choose('my own and nobody knows it');
+    assert.equal([chosen.status, await look(chosen.cookie)], [200, 200]);
+  });
+
+  it('needs the second factor: a right password alone opens nothing', async () => {
+    const panel = await openPanel();
+    await begin(panel);
+    const second = await post(panel, '/api/session', { name: 'LI.NA', password: PASSWORD });
+    assert.is(second.body.state, 'second');
+    const refused = await panel.server.inject({ url: '/api/live', headers: panel.headers(second.cookie) });
+    assert.is(refused.statusCode, 401);
+    const enrol = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
+    assert.is(
+      enrol.body.error?.code,
+      'PANEL_BAD_REQUEST',
+      'no second authenticator is enrolled beside the first',
+    );
+  });
+
+  it('takes each code of an authenticator once', async () => {
+    const panel = await openPanel();
+    const { key } = await begin(panel);
+    const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    const used = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    assert.is(used.body.error?.code, 'PANEL_WRONG_CODE');
+    await panel.clock.advance(30_000);
+    const fresh = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    assert.is(fresh.body.state, 'open');
+  });
+
+  it('says the same of a wrong name and a wrong password, and locks after five', async () => {
+    const panel = await openPanel();
+    await begin(panel);
+    const codes: (string | undefined)[] = [];
+    for (const name of ['nobody', 'li.na', ' li.na', 'LI.NA', 'li.na  ', 'li.na', 'li.na']) {
+      const { body } = await post(panel, '/api/session', { name, password: 'wrong' });
+      codes.push(body.error?.code);
+    }
+    assert.equal(
+      codes.slice(0, 6),
+      Array.from({ length: 6 }, () => 'PANEL_WRONG_LOGIN'),
+    );
+    assert.is(codes[6], 'PANEL_LOCKED');
+    const right = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    assert.is(right.status, 429, 'the right one has to wait, too');
+    await panel.clock.advance(31_000);
+    assert.is(
+      (await post(panel, '/api/session', { name: 'li.na', password: PASSWORD })).body.state,
+      'second',
+    );
+  });
+
+  it('stays locked for an address where somebody guesses at others and logs in as himself meanwhile', async () => {
+    const panel = await openPanel();
+    const { key } = await begin(panel);
+    const guess = async (from: number, to: number): Promise<string | undefined> => {
+      let code: string | undefined;
+      for (let index = from; index <= to; index += 1) {
+        const login = { name: `somebody-${String(index)}`, password: 'wrong' };
+        code = (await post(panel, '/api/session', login)).body.error?.code;
+      }
+      return code;
+    };
+    assert.is(await guess(1, 20), 'PANEL_WRONG_LOGIN');
+    await panel.clock.advance(30_000);
+    const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    const own = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    assert.is(own.body.state, 'open');
+    assert.is(await guess(21, 32), 'PANEL_LOCKED');
+  });
+});
+
+spec('a session', (it) => {
+  it('ends after half an hour in which nobody renews it', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    await panel.clock.advance(IDLE_MS - 30_000);
+    const renewed = await post(panel, '/api/session/renew', {}, cookie);
+    await panel.clock.advance(60_000);
+    assert.is(await stateOf(panel, cookie), 'none');
+    assert.is(await stateOf(panel, renewed.cookie), 'open');
+  });
+
+  it('ends after twelve hours whatever happens', async () => {
+    const panel = await openPanel();
+    let { cookie } = await begin(panel);
+    for (let passedMs = 0; passedMs < ABSOLUTE_MS - IDLE_MS / 2; passedMs += IDLE_MS / 2) {
+      assert.is(await stateOf(panel, cookie), 'open');
+      cookie = (await post(panel, '/api/session/renew', {}, cookie)).cookie;
+      await panel.clock.advance(IDLE_MS / 2);
+    }
+    await panel.clock.advance(IDLE_MS / 2 + 30_000);
+    assert.is(await stateOf(panel, cookie), 'none');
+  });
+
+  it('of a wall board goes on for days while it is renewed; that of an auditor does not', async () => {
+    const panel = await openPanel();
+    const passDays = async (roles: readonly string[]): Promise<string | undefined> => {
+      let cookie = await panel.logIn(roles);
+      for (let passedMs = 0; passedMs < 4 * ABSOLUTE_MS; passedMs += IDLE_MS / 2) {
+        await panel.clock.advance(IDLE_MS / 2);
+        cookie = (await post(panel, '/api/session/renew', {}, cookie)).cookie;
+      }
+      return stateOf(panel, cookie);
+    };
+    assert.is(await passDays(['wallBoard']), 'open');
+    assert.is(await passDays(['auditor']), 'none');
+    assert.is(await passDays(['wallBoard', 'operations']), 'none');
+  });
+
+  it('of a wall board is over when its account gets other rights', async () => {
+    const panel = await openPanel();
+    const cookies = [await panel.logIn(['wallBoard']), await panel.logIn(['securityAdministrator'])];
+    const [board] = panel.identity.options.book.accounts;
+    await panel.clock.advance(5);
+    const answer = await panel.server.inject({
+      method: 'PATCH',
+      url: `/api/accounts/${board?.accountId ?? ''}`,
+      headers: panel.headers(cookies[1]),
+      payload: { revision: 1, roles: ['operations'] },
+    });
+    assert.is(answer.statusCode, 200);
+    assert.equal(await Promise.all(cookies.map((cookie) => stateOf(panel, cookie))), ['none', 'open']);
+  });
+
+  it('is over for every copy of its token once it is logged out', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    await panel.server.inject({ method: 'DELETE', url: '/api/session', headers: panel.headers(cookie) });
+    assert.is(await stateOf(panel, cookie), 'none');
+    assert.is(panel.store.revocations.length > 0, true);
+  });
+
+  it('goes on without a quorum, and people log in without one', async () => {
+    const panel = await openPanel();
+    const { cookie, key } = await begin(panel);
+    panel.store.isAway = true;
+    await panel.clock.advance(60_000);
+    assert.is(await stateOf(panel, cookie), 'open');
+    const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    const opened = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    assert.is(opened.body.state, 'open');
+  });
+
+  it('of an account that was disabled, or whose sessions were ended, is over at once', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    const admin = await panel.logIn(['securityAdministrator']);
+    const { accountId } = panel.identity.options.book.findByName('li.na') ?? { accountId: '' };
+    await panel.clock.advance(5);
+    const url = `/api/accounts/${accountId}/revoke`;
+    await panel.server.inject({ method: 'POST', url, headers: panel.headers(admin) });
+    assert.is(await stateOf(panel, cookie), 'none');
+    assert.is(await stateOf(panel, admin), 'open');
+  });
+
+  it('ends with a new password everywhere but where it was changed', async () => {
+    const panel = await openPanel();
+    const { cookie, key } = await begin(panel);
+    await panel.clock.advance(30_000);
+    const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    const other = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const halfWay = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
+    const body = { old: PASSWORD, password: 'quite another horse and staple' };
+    const wrong = await post(panel, '/api/session/password', { ...body, old: 'not that one' }, cookie);
+    assert.equal(
+      wrong.body.error?.fields?.map(({ path }) => path),
+      ['old'],
+    );
+    const changed = await post(panel, '/api/session/password', body, cookie);
+    assert.is(changed.status, 200);
+    const states = [changed, other, halfWay].map((one) => stateOf(panel, one.cookie));
+    assert.equal(await Promise.all(states), ['open', 'none', 'none']);
+    assert.is(await stateOf(panel, cookie), 'none', 'a copy of the token from before is worth nothing');
+  });
+
+  it('ends all others of the account when it is told to, and none of anybody else', async () => {
+    const panel = await openPanel();
+    const [own, colleague] = [await panel.logIn(['operations']), await panel.logIn(['operations'])];
+    const { headers, cookies } = await panel.server.inject({
+      method: 'DELETE',
+      url: '/api/session/others',
+      headers: panel.headers(own),
+    });
+    assert.match(String(headers['set-cookie']), /^__Host-wardline=/);
+    const kept = `__Host-wardline=${cookies[0]?.value ?? ''}`;
+    const states = [kept, own, colleague].map((cookie) => stateOf(panel, cookie));
+    assert.equal(await Promise.all(states), ['open', 'none', 'open']);
+  });
+
+  it('makes no passkey and removes none once the login is ten minutes old', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    const ask = async (): Promise<readonly (string | undefined)[]> => {
+      const made = await post(panel, '/api/passkeys/options', {}, cookie);
+      const removed = await post(panel, '/api/passkeys/remove', { id: 'x' }, cookie);
+      return [made.body.error?.code, removed.body.error?.code];
+    };
+    assert.equal(await ask(), [undefined, 'PANEL_NOT_FOUND']);
+    await panel.clock.advance(11 * 60_000);
+    assert.equal(await ask(), ['PANEL_LOGIN_TOO_OLD', 'PANEL_LOGIN_TOO_OLD']);
+  });
+
+  it('with a token that somebody has changed is none', async () => {
+    const panel = await openPanel();
+    const { cookie } = await begin(panel);
+    const [head = '', payload = '', sign = ''] = cookie.split('.');
+    const claims = JSON.parse(Buffer.from(payload, 'base64url').toString()) as Record<string, unknown>;
+    const forged = Buffer.from(JSON.stringify({ ...claims, exp: 9e9 })).toString('base64url');
+    assert.is(await stateOf(panel, [head, forged, sign].join('.')), 'none');
+    assert.is(await stateOf(panel, '__Host-wardline=x.y.z'), 'none');
+  });
+});

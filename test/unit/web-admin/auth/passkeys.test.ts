@@ -1,0 +1,60 @@
+import type { AccountRecord } from '../../../../cluster/store/identity/identity-port.js';
+import { webAuthnPasskeys } from '../../../../web-admin/auth/passkeys.js';
+import { SoftwareAuthenticator } from '../../../support/panel/software-authenticator.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const PLACE = { host: 'wardline.hospital.example', origin: 'https://wardline.hospital.example:8443' };
+const ELSEWHERE = { host: 'evil.example', origin: 'https://evil.example' };
+
+const ACCOUNT: AccountRecord = {
+  accountId: 'one',
+  name: 'li.na',
+  displayName: '李娜',
+  roles: ['operations'],
+  departments: [],
+  passkeys: [],
+  isDisabled: false,
+  revision: 1,
+  changedBy: 'test',
+  changedWallMs: 0,
+};
+
+async function register(device: SoftwareAuthenticator): Promise<AccountRecord> {
+  const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
+  const made = await webAuthnPasskeys.findRegistered(device.register(challenge, PLACE), challenge, PLACE);
+  assert.ok(made !== undefined, 'the passkey is taken');
+  return { ...ACCOUNT, passkeys: [{ ...made, name: 'phone', addedWallMs: 0 }] };
+}
+
+spec('a passkey', (it) => {
+  it('is registered once and opens from then on', async () => {
+    const device = new SoftwareAuthenticator();
+    const account = await register(device);
+    const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
+    assert.is(
+      await webAuthnPasskeys.isLogin(account, device.logIn(challenge, PLACE), challenge, PLACE),
+      true,
+    );
+  });
+
+  it('opens nothing with another challenge, from another site, or as a key that is not of the account', async () => {
+    const device = new SoftwareAuthenticator();
+    const account = await register(device);
+    const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
+    const isLogin = (answer: unknown): Promise<boolean> =>
+      webAuthnPasskeys.isLogin(account, answer, challenge, PLACE);
+    const { challenge: older } = await webAuthnPasskeys.loginOptions(account, PLACE);
+    assert.is(await isLogin(device.logIn(older, PLACE)), false);
+    assert.is(await isLogin(device.logIn(challenge, ELSEWHERE)), false);
+    assert.is(await isLogin(new SoftwareAuthenticator().logIn(challenge, PLACE)), false);
+    assert.is(await isLogin({}), false);
+    assert.is(await isLogin(null), false);
+  });
+
+  it('has to ask for a finger or a PIN: who only holds the device is nobody', async () => {
+    const careless = new SoftwareAuthenticator({ isVerifying: false });
+    const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
+    const answer = careless.register(challenge, PLACE);
+    assert.is(await webAuthnPasskeys.findRegistered(answer, challenge, PLACE), undefined);
+  });
+});

@@ -1,0 +1,44 @@
+/** Nodes are upgraded one after the other: tokens of the release before come in until their sessions are over. */
+import { generateKeyPairSync, sign } from 'node:crypto';
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { SessionTokens } from '../../../../web-admin/auth/session-tokens.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const WALL_MS = 1_800_000_000_000;
+
+function openTokens() {
+  const { privateKey, publicKey } = generateKeyPairSync('ed25519');
+  const clock = new FakeClock({ wallMs: WALL_MS });
+  const tokens = new SessionTokens({
+    keys: { nodeId: 'a', privateKey, publicKeyOf: () => publicKey },
+    clock,
+  });
+  const signAsBefore = (claims: object): string => {
+    const parts = [
+      { alg: 'EdDSA', kid: 'a' },
+      { iss: 'a', aud: 'session', ...claims },
+    ];
+    const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+    return `${text}.${sign(null, Buffer.from(text), privateKey).toString('base64url')}`;
+  };
+  return { tokens, clock, signAsBefore };
+}
+
+spec('a token of a session', (it) => {
+  it('of the release before is valid since the login, however often it was renewed', async () => {
+    const { tokens, signAsBefore } = openTokens();
+    const times = { ims: WALL_MS, sms: WALL_MS - 7_200_000, exp: WALL_MS / 1000 + 60 };
+    const found = await tokens.find('session', signAsBefore({ sub: 'li', sid: 's', rev: 3, ...times }));
+    assert.is(found?.validSinceWallMs, WALL_MS - 7_200_000);
+  });
+
+  it('says since when it is valid, apart from when it was issued', async () => {
+    const { tokens } = openTokens();
+    const subject = { accountId: 'li', sessionId: 's', revision: 1, startedWallMs: WALL_MS - 2000 };
+    const validSinceOf = async (token: Promise<string>): Promise<number | undefined> =>
+      (await tokens.find('session', await token))?.validSinceWallMs;
+    assert.is(await validSinceOf(tokens.issue('session', subject)), WALL_MS - 2000);
+    const later = { ...subject, validSinceWallMs: WALL_MS - 1000 };
+    assert.is(await validSinceOf(tokens.issue('session', later)), WALL_MS - 1000);
+  });
+});

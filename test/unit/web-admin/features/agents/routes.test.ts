@@ -1,0 +1,203 @@
+import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '../../../../support/panel/open-panel.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+async function send(
+  panel: OpenedPanel,
+  cookie: string,
+  [method, url]: readonly ['POST' | 'DELETE', string],
+  payload?: object,
+): Promise<readonly [status: number, text: string]> {
+  const headers = panel.headers(cookie);
+  const answer = await panel.server.inject({ method, url, headers, ...(payload ? { payload } : {}) });
+  return [answer.statusCode, answer.body];
+}
+
+const SEAT = {
+  seatId: 'seat-8001',
+  extension: '8001',
+  callTakerId: '1001',
+  state: 'ready',
+  departmentIds: ['reception'],
+  takesEmergencies: true,
+  isReachable: true,
+};
+const callAt = (callId: string, departmentId: string, seatId: string) => ({
+  callId,
+  name: 'talking',
+  direction: 'inbound',
+  dialled: '1',
+  openedWallMs: 0,
+  caller: { kind: 'trunk', trunkId: 't', number: '139' },
+  other: { kind: 'seat', seatId },
+  place: { departmentId, priority: 0, arrivedWallMs: 0 },
+});
+
+/** With a call-taker 1001 whose account is the first that logs in. */
+async function openHouse(seats: readonly object[] = [SEAT]): Promise<OpenedPanel> {
+  const panel = await openPanel();
+  const directory = EMPTY_CONTROL['directory'] as object;
+  const own = { id: '1001', name: '王芳', departments: [], skills: [], language: 'zh', account: 'someone-0' };
+  panel.answers.set('directory', { ...directory, callTakers: [own] });
+  panel.answers.set('seats', seats);
+  panel.answers.set('calls', [
+    callAt('c-own', 'emergency', 'seat-8001'),
+    callAt('c-other', 'emergency', 'seat-8002'),
+  ]);
+  panel.answers.set('commandSeat', { outcome: 'readyOk' });
+  panel.live.start();
+  panel.live.stop();
+  await panel.live.refreshDirectory();
+  return panel;
+}
+
+spec('the seat of whoever is logged in', (it) => {
+  it('is ordered like the phone: as nobody else, and at no other seat', async () => {
+    const panel = await openHouse();
+    const own = await panel.logIn(['callTaker'], ['reception']);
+    const other = await panel.logIn(['callTaker'], ['reception']);
+    assert.equal(await send(panel, own, ['POST', '/api/seat'], { kind: 'ready' }), [
+      200,
+      '{"outcome":"readyOk"}',
+    ]);
+    assert.equal(panel.orders.at(-1)?.params, { seat: 'seat-8001', command: 'ready', numbers: [] });
+    await send(panel, own, ['POST', '/api/seat'], { kind: 'login', seatId: 'seat-8002', pin: '4001' });
+    assert.equal(panel.orders.at(-1)?.params, {
+      seat: 'seat-8002',
+      command: 'login',
+      numbers: ['1001', '4001'],
+    });
+    assert.is((await send(panel, other, ['POST', '/api/seat'], { kind: 'ready' }))[0], 404);
+    assert.is((await send(panel, own, ['POST', '/api/seat'], { kind: 'dance' }))[0], 400);
+  });
+
+  it('is the one where he has logged in last, also while a call goes on at the other', async () => {
+    const last = { ...SEAT, seatId: 'seat-8002', extension: '8002' };
+    const panel = await openHouse([{ ...SEAT, state: 'talking', isLeaving: true }, last]);
+    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    await send(panel, cookie, ['POST', '/api/seat'], { kind: 'emergency' });
+    assert.is(panel.orders.at(-1)?.params['seat'], 'seat-8002');
+  });
+
+  it('is not where a colleague works, but where one has forgotten to log out; the audit has each login', async () => {
+    const seatOf = (extension: string, state: string) => ({
+      ...SEAT,
+      seatId: `seat-${extension}`,
+      extension,
+      callTakerId: '1002',
+      state,
+    });
+    const panel = await openHouse([
+      seatOf('8002', 'ready'),
+      seatOf('8003', 'talking'),
+      seatOf('8004', 'notReady'),
+    ]);
+    panel.answers.set('commandSeat', { outcome: 'loginOk' });
+    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const logIn = async (seatId: string): Promise<string> =>
+      (await send(panel, cookie, ['POST', '/api/seat'], { kind: 'login', seatId, pin: '4001' }))[1];
+    assert.match(await logIn('seat-8002'), 'seatTaken');
+    assert.match(await logIn('seat-8003'), 'seatTaken');
+    assert.match(await logIn('seat-8004'), 'loginOk');
+    const logins = panel.store.entries.filter(({ action }) => action === 'seatLogin');
+    assert.equal(
+      logins.map(({ subject, outcome }) => `${subject} ${outcome}`),
+      ['seat-8002 refused', 'seat-8003 refused', 'seat-8004 done'],
+    );
+  });
+
+  it('is found however the name of the account was typed with the call-taker', async () => {
+    const panel = await openHouse();
+    const directory = EMPTY_CONTROL['directory'] as object;
+    const own = {
+      id: '1001',
+      name: '王芳',
+      departments: [],
+      skills: [],
+      language: 'zh',
+      account: 'Someone-0',
+    };
+    panel.answers.set('directory', { ...directory, callTakers: [own] });
+    await panel.live.refreshDirectory();
+    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    assert.is((await send(panel, cookie, ['POST', '/api/seat'], { kind: 'ready' }))[0], 200);
+  });
+
+  it('shows who is on the line there, also of a department that the account does not see', async () => {
+    const panel = await openHouse();
+    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const answer = await panel.server.inject({ url: '/api/live', headers: panel.headers(cookie) });
+    assert.equal(
+      answer.json<{ calls: { callId: string }[] }>().calls.map(({ callId }) => callId),
+      ['c-own'],
+    );
+  });
+});
+
+spec('call-takers and seats', (it) => {
+  it('are changed by call control, and no PIN is in an answer or the audit', async () => {
+    const panel = await openHouse();
+    const cookie = await panel.logIn(['operations']);
+    const body = { name: '王芳', pin: '47114711', departments: ['reception'], skills: [], language: 'zh' };
+    const [status, text] = await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], body);
+    assert.equal([status, text], [200, '{"done":true}']);
+    const order = panel.orders.find(({ method }) => method === 'changePeople');
+    assert.match(JSON.stringify(order?.params), /"kind":"putCallTaker".*"pin":"47114711"/);
+    assert.not.match(JSON.stringify([panel.store.entries, panel.logged]), /47114711/);
+    const [bad, said] = await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], {
+      ...body,
+      pin: '12',
+    });
+    assert.is(bad, 400);
+    assert.match(said, /Give a PIN of 4 to 16 digits/);
+    assert.is((await send(panel, cookie, ['DELETE', '/api/people/call-takers/x']))[0], 400);
+  });
+});
+
+spec('the account of a call-taker', (it) => {
+  it('may be one of the hospital, whatever its names look like', async () => {
+    const panel = await openHouse();
+    const cookie = await panel.logIn(['operations']);
+    const save = async (account: string): Promise<number> => {
+      const body = { name: '王芳', departments: [], skills: [], language: 'zh', account };
+      return (await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], body))[0];
+    };
+    for (const account of ['li.wei@hospital.example', '王芳', 'Li Wei', 'x'.repeat(128)])
+      assert.is(await save(account), 200, account);
+    for (const account of ['', ' ', 'li.wei ', 'x'.repeat(129)]) assert.is(await save(account), 400, account);
+  });
+});
+
+spec('recordings of prompts', (it) => {
+  it('are taken as sound alone, and no longer than the relay plays them', async () => {
+    const panel = await openPanel();
+    const headers = { ...panel.headers(await panel.logIn(['operations'])), 'content-type': 'audio/wav' };
+    const ask = async (payload: Buffer, type = 'audio/wav'): Promise<number> =>
+      (
+        await panel.server.inject({
+          method: 'POST',
+          url: '/api/prompts/zh-CN/greeting',
+          payload,
+          headers: { ...headers, 'content-type': type },
+        })
+      ).statusCode;
+    assert.is(await ask(Buffer.alloc(1000)), 200);
+    assert.is(await ask(Buffer.alloc(2_000_000)), 413);
+    assert.is(await ask(Buffer.from('{}'), 'application/json'), 400);
+    assert.is(await ask(Buffer.from('x'), 'audio/mpeg'), 415);
+  });
+
+  it('are taken nowhere else, and no form is larger than a form', async () => {
+    const { server, headers } = await openPanel();
+    const ask = async (payload: Buffer | object, type: string): Promise<readonly [number, number]> => {
+      const asked = { method: 'POST', url: '/api/session', payload } as const;
+      const { statusCode, json } = await server.inject({
+        ...asked,
+        headers: { ...headers(), 'content-type': type },
+      });
+      return [statusCode, json<{ error: { fields?: readonly unknown[] } }>().error.fields?.length ?? 0];
+    };
+    assert.equal(await ask(Buffer.alloc(30_000), 'audio/wav'), [400, 0]);
+    const many = Object.fromEntries(Array.from({ length: 5000 }, (_, at) => [`field${String(at)}`, 1]));
+    assert.equal(await ask(many, 'application/json'), [413, 0]);
+  });
+});

@@ -1,0 +1,84 @@
+/** Orders that operations give to nodes: whoever has to obey is asked, and the audit has it. */
+import { openPanel, type OpenedPanel } from '../../../../support/panel/open-panel.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+async function order(panel: OpenedPanel, url: string, payload?: object): Promise<readonly unknown[]> {
+  const headers = panel.headers(await panel.logIn(['operations']));
+  const before = panel.orders.length;
+  const { statusCode } = await panel.server.inject({
+    method: 'POST',
+    url,
+    headers,
+    ...(payload === undefined ? {} : { payload }),
+  });
+  return [statusCode, ...panel.orders.slice(before)];
+}
+
+async function openWatching(): Promise<OpenedPanel> {
+  const panel = await openPanel();
+  panel.live.start();
+  await panel.clock.advance(0);
+  panel.live.stop();
+  return panel;
+}
+
+const auditOf = ({ store }: OpenedPanel): readonly unknown[] =>
+  store.entries.map(({ action, subject, outcome }) => [action, subject, outcome]);
+
+spec('whoever takes care of a caller who waits to be called back', (it) => {
+  it('has him called no more, and is in the audit unless somebody was quicker', async () => {
+    const panel = await openPanel();
+    panel.answers.set('queue', [
+      {
+        callId: 'k-1',
+        departmentId: 'reception',
+        priority: 0,
+        arrivedWallMs: 0,
+        mediaNode: 'a',
+        callback: { number: '139', trunkId: 'main', reason: 'lost' },
+      },
+    ]);
+    panel.live.start();
+    await panel.clock.advance(0);
+    panel.live.stop();
+    const headers = panel.headers(await panel.logIn(['supervisor'], ['reception']));
+    for (const isEnded of [true, false]) {
+      panel.answers.set('endCallback', { isEnded });
+      const url = '/api/calls/k-1/callback/end';
+      const answer = await panel.server.inject({ method: 'POST', url, headers });
+      assert.equal(answer.json(), { isEnded });
+    }
+    assert.equal(panel.orders.at(-1), { service: 'calls', method: 'endCallback', params: { call: 'k-1' } });
+    assert.equal(auditOf(panel), [['callbackEnded', 'k-1', 'done']]);
+  });
+});
+
+spec('an order of the Nodes page', (it) => {
+  it('moves an address: its holder is asked', async () => {
+    const panel = await openWatching();
+    const asked = { service: 'node', method: 'move', params: { home: 'a' } };
+    assert.equal(await order(panel, '/api/addresses/a/move'), [200, asked]);
+    assert.equal(auditOf(panel), [['addressMoved', 'a', 'done']]);
+    assert.equal(await order(panel, '/api/addresses/b/move'), [404], 'nobody holds it');
+  });
+
+  it('drains a node and opens it again: its own call control is asked, here or there', async () => {
+    const panel = await openWatching();
+    const asked = (service: string, isDraining: boolean) => ({
+      service,
+      method: 'drain',
+      params: { isDraining },
+    });
+    const drain = (node: string, isDraining: boolean): Promise<readonly unknown[]> =>
+      order(panel, `/api/nodes/${node}/drain`, { isDraining });
+    assert.equal(await drain('a', true), [200, asked('calls', true)]);
+    assert.equal(await drain('b', true), [200, asked('b calls', true)]);
+    assert.equal(await drain('b', false), [200, asked('b calls', false)]);
+    assert.equal(auditOf(panel), [
+      ['nodeDrained', 'a', 'done'],
+      ['nodeDrained', 'b', 'done'],
+      ['nodeOpened', 'b', 'done'],
+    ]);
+    assert.equal(await drain('z', true), [404]);
+  });
+});

@@ -1,0 +1,107 @@
+import { exampleSite } from '../../../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../../../firmware-config/load/parse-site.js';
+import {
+  changesEmergencyNumbers,
+  completeRow,
+  findRowProblems,
+  nextId,
+  problemsAfter,
+  putRow,
+  readRouting,
+  readTimes,
+  removeRow,
+  timesText,
+} from '../../../../../../web-admin/features/routing/model/edit-routing.js';
+import { parseExampleCalls } from '../../../../../support/example-calls.js';
+import { assert, spec } from '../../../../../support/spec.js';
+
+const { routing } = parseExampleCalls(parseSite(exampleSite()));
+
+spec('rules that somebody changes row by row', (it) => {
+  it('are put in their place, added behind the others, and removed; what was there is as before', () => {
+    const [first, second] = routing.numbers;
+    const row = { ...first, priority: 5 };
+    assert.equal(putRow(routing, 'numbers', 0, row).numbers.slice(0, 2), [row, second]);
+    assert.equal(putRow(routing, 'numbers', undefined, row).numbers.at(-1), row);
+    assert.equal(removeRow(routing, 'numbers', 0).numbers[0], second);
+    assert.is(routing.numbers[0], first);
+  });
+
+  it('have a name that no other has', () => {
+    const row = { id: 'number-1', number: '+861065120000', departmentId: 'reception' };
+    assert.is(nextId(routing, 'numbers'), 'number-1');
+    assert.is(nextId(putRow(routing, 'numbers', undefined, row), 'numbers'), 'number-2');
+  });
+
+  it('are told apart by whether the emergency numbers are others', () => {
+    const row = { id: 'new', number: '+861065129999', departmentId: 'emergency' };
+    const plain = putRow(routing, 'numbers', undefined, { ...row, isEmergency: false });
+    const urgent = putRow(routing, 'numbers', undefined, { ...row, isEmergency: true });
+    const moved = { ...routing, numbers: routing.numbers.toReversed() };
+    const changes = [plain, urgent, moved].map((after) => changesEmergencyNumbers(routing, after));
+    assert.equal(changes, [false, true, false]);
+  });
+
+  it('are told what is wrong with them, each at its field', () => {
+    const problems = [
+      { path: 'words[2].action.departmentId', fix: 'Name another.' },
+      { path: 'numbers', fix: 'Mark one.' },
+      { path: 'keys[0].key', fix: 'Give one.' },
+    ];
+    assert.equal(findRowProblems(problems, 'words'), [
+      { at: 2, name: ['action', 'departmentId'], fix: 'Name another.' },
+    ]);
+    assert.equal(findRowProblems(problems, 'numbers'), []);
+  });
+
+  it('stay wrong when others are put right, also when they have moved up', () => {
+    const problems = ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers'].map((path) => ({
+      path,
+      fix: '',
+    }));
+    const pathsAfter = (at: number, isGone: boolean): readonly string[] =>
+      problemsAfter(problems, 'numbers', { at, isGone }).map(({ path }) => path);
+    assert.equal(pathsAfter(1, false), ['numbers[4].id', 'keys[1].key', 'numbers']);
+    assert.equal(pathsAfter(1, true), ['numbers[3].id', 'keys[1].key', 'numbers']);
+    assert.equal(pathsAfter(9, true), ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers']);
+  });
+
+  it('get what the schema fills in for fields that were cleared, and lose what does not belong to them', () => {
+    const row = { id: 'k', key: '3', departmentId: null, action: { kind: 'department', priority: null } };
+    const action = { kind: 'department', priority: 0, skills: [] };
+    assert.equal(completeRow('keys', row), { id: 'k', key: '3', action });
+    const other = { ...row, action: { kind: 'callback', departmentId: 'reception' } };
+    assert.equal(completeRow('keys', other)['action'], { kind: 'callback' });
+  });
+});
+
+spec('a document that somebody pastes', (it) => {
+  it('is taken with what it leaves out, or not at all', () => {
+    const short = { departments: [{ id: 'er', hours: { weekly: [] } }], numbers: [{ number: '120' }] };
+    const read = readRouting(short);
+    assert.equal(read?.numbers[0]?.skills, []);
+    assert.equal(read?.departments[0]?.hours?.exceptions, []);
+    assert.equal([read?.callers, read?.words], [[], []]);
+    assert.equal(readRouting(routing), routing);
+    for (const bad of [null, 7, [], 'text', { numbers: 5 }, { keys: [1] }])
+      assert.is(readRouting(bad), undefined);
+  });
+});
+
+spec('hours of a day', (it) => {
+  it('are read as people type them, also with Chinese marks', () => {
+    const times = [
+      { from: '08:00', to: '12:00' },
+      { from: '14:00', to: '24:00' },
+    ];
+    assert.equal(readTimes('08:00-12:00, 14:00-24:00'), times);
+    assert.equal(readTimes('08：00至12：00，14:00 – 24:00'), times);
+    assert.equal(readTimes(timesText(times)), times);
+    assert.equal(readTimes(' '), []);
+  });
+
+  it('are none when they end before they begin, or are no time', () => {
+    for (const text of ['12:00-08:00', '8:00-12:00', '08:00', '08:00-25:00', 'closed'])
+      assert.is(readTimes(text), undefined, text);
+  });
+});

@@ -1,0 +1,23 @@
+import type { AddressInfo } from 'node:net';
+import { answersHealthz } from '../../../../web-admin/http/answers-healthz.js';
+import { makeHospitalCertificate } from '../../../support/panel/loopback-certificate.js';
+import { openPanel } from '../../../support/panel/open-panel.js';
+import { assert, spec } from '../../../support/spec.js';
+import { makeFolder } from '../../../support/store/make-folder.js';
+
+spec('the panel that asks itself whether it answers', (it) => {
+  for (const [what, days] of [
+    ['of the hospital', 2],
+    ['that has ended', -1],
+  ] as const)
+    it(`does so with a certificate ${what}`, async (t) => {
+      const { server } = await openPanel({ tls: makeHospitalCertificate(makeFolder(t), days) });
+      t.defer(() => server.close());
+      await server.listen({ host: '127.0.0.1', port: 0 });
+      assert.ok(await answersHealthz((server.server.address() as AddressInfo).port));
+    });
+
+  it('says no when nobody answers', async () => {
+    assert.not.ok(await answersHealthz(1));
+  });
+});

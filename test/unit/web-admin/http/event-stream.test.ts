@@ -1,0 +1,130 @@
+/** The stream of the picture over a real connection, which may come from another node or lead to a machine that is gone. */
+import { get, type IncomingMessage } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { streamsMaxOf } from '../../../../web-admin/http/event-stream.js';
+import { openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
+import { assert, spec, type TestContext } from '../../../support/spec.js';
+import { notYet, waitFor } from '../../../support/wait.js';
+
+const MORE_THAN_KERNELS_KEEP = 20_000_000;
+
+interface Reader {
+  readonly response: IncomingMessage;
+  readonly text: () => string;
+  readonly isClosed: () => boolean;
+}
+
+async function listen(t: TestContext, panel: OpenedPanel): Promise<number> {
+  await panel.server.listen({ host: '127.0.0.1', port: 0 });
+  t.defer(() => panel.server.close());
+  return (panel.server.server.address() as AddressInfo).port;
+}
+
+function countConnections({ server }: OpenedPanel): Promise<number> {
+  return new Promise((resolve, reject) => {
+    server.server.getConnections((error, count) => {
+      if (error === null) resolve(count);
+      else reject(error);
+    });
+  });
+}
+
+async function read(panel: OpenedPanel, port: number, cookie: string, last?: string): Promise<Reader> {
+  const headers = { ...panel.headers(cookie), ...(last === undefined ? {} : { 'last-event-id': last }) };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    get({ host: '127.0.0.1', port, path: '/api/stream', headers, agent: false }, resolve).on('error', reject);
+  });
+  let [text, isClosed] = ['', false];
+  response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+  response.on('error', () => undefined).on('close', () => (isClosed = true));
+  return { response, text: () => text, isClosed: () => isClosed };
+}
+
+spec('the stream of the picture', (it) => {
+  it('begins with all of it for a page that comes from another node, whatever it has heard there', async (t) => {
+    const panel = await openPanel();
+    const port = await listen(t, panel);
+    const reader = await read(panel, port, await panel.logIn(['operations']), '4711');
+    const picture = await waitFor('the picture', () => /^data: (\{.*\})$/m.exec(reader.text())?.[1]);
+    const { node, nodes } = JSON.parse(picture) as { node: string; nodes: readonly object[] };
+    assert.equal([node, nodes.length], ['a', 3]);
+    reader.response.destroy();
+  });
+
+  it('is not begun for a page that has gone while its session was looked at', async (t) => {
+    const panel = await openPanel();
+    const port = await listen(t, panel);
+    const cookie = await panel.logIn(['operations']);
+    const { identity, live } = panel;
+    let listening = 0;
+    const onChange = live.onChange.bind(live);
+    live.onChange = (listener) => {
+      listening += 1;
+      const stop = onChange(listener);
+      return () => {
+        listening -= 1;
+        stop();
+      };
+    };
+    const findSession = identity.findSession.bind(identity);
+    const goOn: (() => void)[] = [];
+    identity.findSession = (token) =>
+      new Promise((resolve) => {
+        goOn.push(() => {
+          resolve(findSession(token));
+        });
+      });
+    const request = get({
+      host: '127.0.0.1',
+      port,
+      path: '/api/stream',
+      agent: false,
+      headers: panel.headers(cookie),
+    }).on('error', () => undefined);
+    await waitFor('the session is looked at', () => goOn.length === 1);
+    request.destroy();
+    await waitFor('the connection is closed', async () => (await countConnections(panel)) === 0);
+    identity.findSession = findSession;
+    goOn[0]?.();
+    const reader = await read(panel, port, cookie);
+    await waitFor('the picture', () => reader.text().includes('event: picture'));
+    assert.is(listening, 1, 'of the second alone');
+    reader.response.destroy();
+    await waitFor('nobody listens', () => listening === 0);
+  });
+
+  it('has room for all pages of a site at one node, each seat twice', () => {
+    assert.ok(streamsMaxOf(212) >= 2 * 212);
+    assert.ok(streamsMaxOf(0) > 0, 'whoever knows no seats yet shows the site all the same');
+  });
+
+  it('is over at once for whoever asks for its head alone', async () => {
+    const panel = await openPanel();
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const answer = await panel.server.inject({ method: 'HEAD', url: '/api/stream', headers });
+    assert.equal([answer.statusCode, answer.body], [200, '']);
+    assert.match(String(answer.headers['content-type']), /^text\/event-stream/);
+  });
+
+  it('ends for a machine that takes nothing any more', async (t) => {
+    const panel = await openPanel();
+    const port = await listen(t, panel);
+    const reader = await read(panel, port, await panel.logIn(['operations']));
+    await waitFor('the picture', () => reader.text().includes('event: picture'));
+    reader.response.pause();
+    const call = {
+      callId: 'x',
+      name: 'waiting',
+      direction: 'inbound',
+      openedWallMs: 0,
+      caller: { kind: 'trunk' },
+    };
+    panel.answers.set('calls', [{ ...call, dialled: '1'.repeat(MORE_THAN_KERNELS_KEEP) }]);
+    panel.live.start();
+    await panel.clock.advance(0);
+    panel.live.stop();
+    await panel.clock.advance(30_000);
+    reader.response.resume();
+    await waitFor('it is closed', () => reader.isClosed() || notYet(reader.text().length));
+  });
+});

@@ -1,0 +1,100 @@
+/** Whoever works in Chinese is told in Chinese what to write instead, at each field. */
+import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
+import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '../../../../../firmware-config/defaults/example-telephony.js';
+import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
+import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../../../../firmware-config/load/parse-telephony.js';
+import type { Problem } from '../../../../../firmware-config/validate/problems.js';
+import { RoutingDocumentSchema } from '../../../../../firmware-config/schema/routing.js';
+import { SettingsSchema } from '../../../../../firmware-config/schema/settings.js';
+import { CallTakerSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
+import { isOperatingError } from '../../../../../cluster/base/errors.js';
+import { CONTRACT } from '../../../../../web-admin/http/contract.js';
+import { fixInChinese } from '../../../../../web-admin/http/model/fixes-zh.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+function* descriptionsOf(schema: unknown): Generator<string> {
+  if (typeof schema !== 'object' || schema === null) return;
+  for (const [name, value] of Object.entries(schema))
+    if (name === 'description' && typeof value === 'string') yield value;
+    else yield* descriptionsOf(value);
+}
+
+function untranslated(fixes: Iterable<string>): readonly string[] {
+  const all = [...new Set(fixes)];
+  assert.ok(all.length > 0, 'there is something to translate');
+  return all.filter((fix) => !/[\u4e00-\u9fff]/.test(fixInChinese(fix) ?? ''));
+}
+
+function problemsOf(parse: () => unknown): readonly Problem[] {
+  try {
+    parse();
+  } catch (error) {
+    if (isOperatingError(error)) return error.details['problems'] as readonly Problem[];
+    throw error;
+  }
+  return [];
+}
+
+spec('what to write instead, in Chinese', (it) => {
+  it('is there for every field of a request', () => {
+    // Answers are not checked for anybody to read.
+    const asked = Object.values(CONTRACT).map((endpoint) => ({ ...endpoint, response: undefined }));
+    assert.equal(untranslated(descriptionsOf(asked)), []);
+  });
+
+  it('is there for every field of the documents that people change', () => {
+    assert.equal(
+      untranslated(descriptionsOf([RoutingDocumentSchema, SeatSchema, CallTakerSchema, SettingsSchema])),
+      [],
+    );
+  });
+
+  it('is there for what only the whole of a document shows', () => {
+    const [department, ...departments] = exampleRouting.departments;
+    const [number, ...numbers] = exampleRouting.numbers;
+    const found = [
+      ...problemsOf(() => parseRouting({ ...exampleRouting, colour: 'red', wordz: [] })),
+      ...problemsOf(() =>
+        parseRouting({
+          ...exampleRouting,
+          departments: [{ ...department, id: departments[0]?.id, closedTo: 'nowhere' }, ...departments],
+          numbers: [{ ...number, departmentId: 'nowhere' }, ...numbers].map((one) => ({
+            ...one,
+            isEmergency: false,
+          })),
+        }),
+      ),
+      ...problemsOf(() =>
+        parseRouting({
+          ...exampleRouting,
+          departments: exampleRouting.departments.map((one) => ({
+            ...one,
+            closedTo: one.id,
+            hours: { weekly: [{ days: [1], from: '18:00', to: '08:00' }], exceptions: [] },
+          })),
+        }),
+      ),
+    ];
+    const routing = parseRouting(exampleRouting);
+    const site = parseSite(exampleSite());
+    const telephony = parseTelephony(exampleTelephony(), { routing, site });
+    const seats = telephony.seats.map((seat) => ({
+      ...seat,
+      extension: '80011111',
+      departments: ['nowhere'],
+      dispatchNode: 'x',
+      takesEmergencies: false,
+    }));
+    found.push(...checkTelephony({ ...telephony, seats }, { routing, site }));
+    assert.ok(found.length > 10, `${String(found.length)} problems`);
+    assert.equal(untranslated(found.map(({ fix }) => fix)), []);
+  });
+
+  it('keeps names and numbers', () => {
+    assert.is(fixInChinese('Name one of a, b, or leave it out.'), '请从 a, b 中选择，或留空。');
+    assert.is(fixInChinese('Say something else.'), undefined);
+  });
+});

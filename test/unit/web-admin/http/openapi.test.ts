@@ -1,0 +1,78 @@
+/** The description for programs, which make their clients of it. */
+import { renderApiPage } from '../../../../web-admin/http/api-page.js';
+import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
+import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
+import { openPanel } from '../../../support/panel/open-panel.js';
+import { assert, spec } from '../../../support/spec.js';
+
+interface Described {
+  readonly security: readonly object[];
+  readonly parameters?: readonly { readonly name: string; readonly in: string; readonly required: boolean }[];
+  readonly responses: Readonly<Record<string, { readonly content: object }>>;
+}
+
+interface Description {
+  readonly components: { readonly securitySchemes: Readonly<Record<string, object>> };
+  readonly paths: Readonly<Record<string, Readonly<Record<string, Described>>>>;
+}
+
+async function readDescription(): Promise<Description> {
+  const panel = await openPanel();
+  const headers = panel.headers(await panel.logIn(['auditor']));
+  return (await panel.server.inject({ url: '/api/openapi.json', headers })).json<Description>();
+}
+
+/** Cells of the table of one route. */
+function rowsOf(key: ContractKey): readonly string[] {
+  const [, section = ''] = renderApiPage('').split(`<h2>${key}</h2>`);
+  return [...(section.split('</section>')[0] ?? '').matchAll(/<tr>(.*?)<\/tr>/g)].map(([, row = '']) =>
+    row.replaceAll(/<\/?td>/g, ' ').trim(),
+  );
+}
+
+spec('the description for people', (it) => {
+  it('has the fields of a body of several shapes, and those of the answer', () => {
+    const rows = rowsOf('POST /api/seat').join();
+    for (const field of ['kind  body  login', 'pin  body', 'kind  body  logout', 'outcome  answer  string'])
+      assert.match(rows, field);
+    assert.match(rowsOf('POST /api/calls/search').join(), 'department  answer  string | null');
+  });
+});
+
+spec('the description for programs', (it) => {
+  it('says of every route what it answers with, and that errors are JSON', async () => {
+    const { paths } = await readDescription();
+    for (const [key, endpoint] of Object.entries<Endpoint>(CONTRACT)) {
+      const [method = '', path = ''] = key.split(' ');
+      const { responses } = paths[path.replaceAll(/:(\w+)/g, '{$1}')]?.[method.toLowerCase()] ?? {};
+      const told = Object.entries(responses ?? {}).map(([status, { content }]) => [
+        status,
+        Object.keys(content).join(),
+      ]);
+      const wanted = [
+        ['200', endpoint.produces ?? 'application/json'],
+        ['4XX', 'application/json'],
+        ['5XX', 'application/json'],
+      ];
+      assert.equal(told, wanted, key);
+    }
+  });
+
+  it('says of every route how to prove who asks, and of every change which header it takes', async () => {
+    const { components, paths } = await readDescription();
+    const schemesOf = (path: string, method: string): readonly string[] =>
+      paths[path]?.[method]?.security.flatMap((one) => Object.keys(one)) ?? ['no such route'];
+    assert.equal(schemesOf('/api/live', 'get'), ['session', 'key']);
+    assert.equal(schemesOf('/api/accounts', 'get'), ['session']);
+    assert.equal(schemesOf('/api/session/totp', 'post'), ['second']);
+    assert.equal(schemesOf('/api/peer/snapshot', 'get'), ['peer']);
+    assert.equal(schemesOf('/healthz', 'get'), []);
+    assert.equal(Object.keys(components.securitySchemes), ['session', 'second', 'key', 'peer']);
+    for (const [path, methods] of Object.entries(paths))
+      for (const [method, { parameters = [] }] of Object.entries(methods)) {
+        const header = parameters.find((one) => one.in === 'header');
+        const told = header === undefined ? undefined : [header.name, header.required];
+        assert.equal(told, method === 'get' ? undefined : ['x-wardline', true], `${method} ${path}`);
+      }
+  });
+});

@@ -1,0 +1,73 @@
+/** What the interface says of its answers is true; real ones are compared with it in test/browser. */
+import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
+import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
+import { findEndpoint, findMisfits } from '../../../support/panel/find-misfits.js';
+import { EMPTY_CONTROL, openPanel } from '../../../support/panel/open-panel.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const KEYS = Object.keys(CONTRACT) as ContractKey[];
+/** WebAuthn describes the first two, and the nodes talk to each other in the last ones. */
+const ANY_OBJECT = [
+  'GET /api/peer/snapshot',
+  'POST /api/passkeys/options',
+  'POST /api/peer/order',
+  'POST /api/session/passkey/options',
+];
+
+/** Something in it may be anything. */
+function isOpen(schema: unknown): boolean {
+  if (typeof schema !== 'object' || schema === null) return false;
+  if (Array.isArray(schema)) return schema.some(isOpen);
+  const fields = schema as Readonly<Record<string, unknown>>;
+  const says = ['type', 'anyOf', 'const', 'enum', '$ref'].some((name) => name in fields);
+  const isAnyObject =
+    fields['type'] === 'object' && !('properties' in fields) && !('patternProperties' in fields);
+  const properties = (fields['properties'] ?? {}) as Readonly<Record<string, unknown>>;
+  const parts = [...Object.values(properties), fields['items'], fields['anyOf']];
+  return !says || isAnyObject || parts.some(isOpen);
+}
+
+spec('answers of the interface', (it) => {
+  it('are described to the last field', () => {
+    const open = KEYS.filter((key) => isOpen((CONTRACT[key] as Endpoint).response));
+    assert.equal(open.sort(), ANY_OBJECT);
+  });
+
+  it('are found out when they have another field, or lack one', async () => {
+    const panel = await openPanel();
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const live = (await panel.server.inject({ url: '/api/live', headers })).json<Record<string, unknown>>();
+    assert.equal(findMisfits('GET /api/live', live), []);
+    const { capacity, ...rest } = live;
+    assert.ok(capacity !== undefined);
+    assert.match(findMisfits('GET /api/live', rest).join(), /capacity is missing/);
+    assert.match(findMisfits('GET /api/live', { ...live, colour: 'red' }).join(), /colour unknown key/);
+    const [node] = live['nodes'] as readonly object[];
+    const odd = { ...live, nodes: [{ ...node, colour: 'red' }] };
+    assert.match(findMisfits('GET /api/live', odd).join(), /nodes\[0\]\.colour unknown key/);
+  });
+
+  it('belong to the route that was asked', () => {
+    assert.is(findEndpoint('POST', '/api/calls/search'), 'POST /api/calls/search');
+    assert.is(findEndpoint('GET', '/api/calls/a-1'), 'GET /api/calls/:callId');
+    assert.is(findEndpoint('GET', '/assets/index.js'), undefined);
+  });
+
+  it('come through whole from a call control of another release, whatever it has more or less', async () => {
+    const panel = await openPanel();
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const { trunks, ...known } = EMPTY_CONTROL['directory'] as Readonly<Record<string, unknown>>;
+    const directory = { ...known, colours: ['red'] };
+    const dryRun = { version: 3, startedWallMs: 1, mood: 'good' };
+    panel.answers.set('directory', directory);
+    panel.answers.set('routingDryRun', dryRun);
+    await panel.live.refreshDirectory();
+    for (const [url, wanted] of [
+      ['/api/directory', { ...directory, trunks }],
+      ['/api/routing/dry-run', { dryRun }],
+    ] as const) {
+      const answer = await panel.server.inject({ url, headers });
+      assert.equal([answer.statusCode, answer.json()], [200, wanted]);
+    }
+  });
+});

@@ -1,0 +1,41 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createServer } from 'node:tls';
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { MachineWatch } from '../../../../web-admin/site-state/host-facts.js';
+import { assert, spec } from '../../../support/spec.js';
+
+spec('what wears out on a machine', (it) => {
+  it('is the disk, and certificates as those who connect are shown them; who does not answer is left out', async (t) => {
+    const folder = await mkdtemp(join(tmpdir(), 'machine-'));
+    t.defer(() => rm(folder, { recursive: true }));
+    const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
+    const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256'];
+    execFileSync(
+      'openssl',
+      ['req', '-x509', ...curve, '-nodes', '-days', '20', '-subj', '/CN=x', '-keyout', key, '-out', cert],
+      { stdio: 'ignore' },
+    );
+    const server = createServer({ key: await readFile(key), cert: await readFile(cert) });
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    t.defer(() => {
+      server.close();
+    });
+    const { port } = server.address() as AddressInfo;
+    const watch = new MachineWatch({
+      dataFolder: folder,
+      address: '127.0.0.1',
+      clock: new FakeClock(),
+      ports: { panel: port, phones: 1 },
+    });
+    await watch.look();
+    const { disk, certificates } = watch.facts;
+    assert.ok((disk?.freeBytes ?? 0) > 0 && (disk?.usedPercent ?? 101) <= 100);
+    assert.is(certificates.length, 1);
+    const days = ((certificates[0]?.expiresWallMs ?? 0) - Date.now()) / 86_400_000;
+    assert.ok(days > 19 && days < 21, String(days));
+  });
+});

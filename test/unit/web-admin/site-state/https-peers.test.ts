@@ -1,0 +1,75 @@
+import type { RequestListener } from 'node:http';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { isOperatingError } from '../../../../cluster/base/errors.js';
+import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
+import { HttpsPeers } from '../../../../web-admin/site-state/https-peers.js';
+import { makeHospitalCertificate } from '../../../support/panel/loopback-certificate.js';
+import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+import { makeFolder } from '../../../support/store/make-folder.js';
+
+interface Pair {
+  readonly key: string;
+  readonly cert: string;
+}
+
+/** @param known the certificate that node b has made known */
+async function openPeers(t: TestContext, shown: Pair, known: string, listener: RequestListener) {
+  const server = createServer(shown, listener);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const site = parseSite(exampleSite());
+  const peers = new HttpsPeers({
+    site: {
+      ...site,
+      nodes: site.nodes.map((node) => ({ ...node, address: '127.0.0.1' })),
+      ports: { ...site.ports, panel: (server.address() as AddressInfo).port },
+    },
+    book: { findNode: (nodeId) => ({ nodeId, tokenKey: '', certificate: known }) },
+    tokens: { issuePeer: () => Promise.resolve('a token') },
+  });
+  t.defer(() => {
+    peers.close();
+    server.close();
+  });
+  return peers;
+}
+
+const isAway = (error: unknown): boolean => isOperatingError(error) && error.code === 'PANEL_NODE_AWAY';
+
+spec('the panel of another node', (it) => {
+  it('that has not read the key of ours yet is away; nobody is told to log in again', async (t) => {
+    const answer = { error: { code: 'PANEL_NOT_LOGGED_IN', message: 'm', action: 'a', retryable: false } };
+    const own = makeHospitalCertificate(makeFolder(t), 2);
+    const peers = await openPeers(t, own, own.cert, (_, response) => {
+      response.writeHead(401).end(JSON.stringify(answer));
+    });
+    await assertRejects(peers.snapshot('b'), isAway);
+  });
+
+  for (const [what, days] of [
+    ['is of an authority that nobody here knows', 2],
+    ['has ended', -1],
+  ] as const)
+    it(`is asked although its certificate ${what}`, async (t) => {
+      const own = makeHospitalCertificate(makeFolder(t), days);
+      const peers = await openPeers(t, own, own.cert, (_, response) => response.end('{"nodeId":"b"}'));
+      assert.equal(await peers.snapshot('b'), { nodeId: 'b' });
+      assert.equal(await peers.snapshot('b'), { nodeId: 'b' });
+    });
+
+  it('is told nothing when it shows another certificate', async (t) => {
+    let asked = 0;
+    const [own, other] = [
+      makeHospitalCertificate(makeFolder(t), 2),
+      makeHospitalCertificate(makeFolder(t), 2),
+    ];
+    const peers = await openPeers(t, other, own.cert, (_, response) => {
+      asked += 1;
+      response.end('{}');
+    });
+    await assertRejects(peers.snapshot('b'), isAway);
+    await assertRejects(peers.snapshot('b'), isAway);
+    assert.is(asked, 0);
+  });
+});

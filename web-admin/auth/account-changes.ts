@@ -1,0 +1,31 @@
+/** What the audit says of a change of an account: only what is not as it was, and how it was before. Pure. */
+import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+
+type Detail = Readonly<Record<string, string>>;
+
+const listOf = (words: readonly string[]): string => words.toSorted().join(' ');
+
+function fieldsOf({ displayName, roles, departments, isDisabled }: AccountRecord): Detail {
+  const state = isDisabled ? 'disabled' : 'enabled';
+  return { displayName, roles: listOf(roles), departments: listOf(departments), state };
+}
+
+function hasSecondFactor({ totpKey, passkeys }: AccountRecord): boolean {
+  return totpKey !== undefined || passkeys.length > 0;
+}
+
+/** Of `roles`, what they were is `rolesBefore`, and so on. No secret is in it. */
+export function describeChange(before: AccountRecord, after: AccountRecord): Detail {
+  const [was, is] = [fieldsOf(before), fieldsOf(after)];
+  const changed = Object.keys(is).filter((field) => was[field] !== is[field]);
+  return {
+    ...Object.fromEntries(
+      changed.flatMap((field) => [
+        [field, is[field] ?? ''],
+        [`${field}Before`, was[field] ?? ''],
+      ]),
+    ),
+    ...(before.passwordHash === after.passwordHash ? {} : { password: 'new' }),
+    ...(hasSecondFactor(before) && !hasSecondFactor(after) ? { secondFactor: 'reset' } : {}),
+  };
+}

@@ -1,0 +1,55 @@
+/**
+ * The account of somebody whom the house has proven: made at the first login, with the rights of his groups as they are at
+ * each. To make one, and to change its rights, takes the store; a login that changes nothing needs no quorum.
+ */
+import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import { findForbiddenCombination } from '../../firmware-config/schema/roles.js';
+import type { SignInGroup } from '../../firmware-config/schema/sign-in.js';
+import { panelErrors } from '../errors.js';
+import { describeChange } from './account-changes.js';
+import type { HousePerson } from './enterprise-port.js';
+import { decideHouseRights, type HouseRights } from './enterprise-rights.js';
+import type { Identity } from './identity.js';
+
+/** @throws PANEL_NO_ROLE, PANEL_ROLES_SEPARATED: the groups of the house combine no administrators either */
+function getRights(person: HousePerson, groups: readonly SignInGroup[]): HouseRights {
+  const rights = decideHouseRights(groups, person.groups);
+  if (rights.roles.length === 0) throw panelErrors.PANEL_NO_ROLE({ name: person.name });
+  const separated = findForbiddenCombination(rights.roles);
+  if (separated.length > 0) throw panelErrors.PANEL_ROLES_SEPARATED({ roles: separated.join(', ') });
+  return rights;
+}
+
+async function addAccount(
+  identity: Identity,
+  person: HousePerson,
+  rights: HouseRights,
+): Promise<AccountRecord> {
+  const { from, subject, name, displayName } = person;
+  const { store, book } = identity.options;
+  const account = identity.newRecord({ name, displayName, ...rights, origin: { from, subject }, by: from });
+  if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name });
+  book.learn({ accounts: [account] });
+  identity.audit(account.accountId, 'accountAdded', name, 'done', { from, roles: rights.roles.join(' ') });
+  return account;
+}
+
+/** @throws PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN, STORE_... */
+export async function ensureHouseAccount(
+  identity: Identity,
+  person: HousePerson,
+  groups: readonly SignInGroup[],
+): Promise<AccountRecord> {
+  const { from, subject, displayName } = person;
+  const rights = getRights(person, groups);
+  const account = identity.options.book.accounts.find(
+    ({ origin }) => origin?.from === from && origin.subject === subject,
+  );
+  if (account === undefined) return addAccount(identity, person, rights);
+  const known = { roles: account.roles, departments: account.departments, displayName: account.displayName };
+  if (JSON.stringify(known) === JSON.stringify({ ...rights, displayName })) return account;
+  const changed = await identity.change(account, { ...rights, displayName }, from);
+  const detail = { from, ...describeChange(account, changed) };
+  identity.audit(account.accountId, 'accountChanged', account.name, 'done', detail);
+  return changed;
+}

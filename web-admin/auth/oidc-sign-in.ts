@@ -1,0 +1,181 @@
+/**
+ * The sign-in page of the hospital: OpenID Connect, authorization code with PKCE, state and nonce. The only file that knows
+ * the package openid-client.
+ */
+import { readFile } from 'node:fs/promises';
+import { request } from 'node:https';
+import {
+  authorizationCodeGrant,
+  buildAuthorizationUrl,
+  calculatePKCECodeChallenge,
+  customFetch,
+  discovery,
+  fetchUserInfo,
+  randomNonce,
+  randomPKCECodeVerifier,
+  randomState,
+  type Configuration,
+  type CustomFetch,
+} from 'openid-client';
+import type { Clock } from '../../cluster/base/clock.js';
+import { describeErrorChain } from '../../cluster/base/errors.js';
+import type { Log } from '../../cluster/base/log.js';
+import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
+import { panelErrors } from '../errors.js';
+import type { HousePerson, HouseSignInPort, SignInPending } from './enterprise-port.js';
+
+const ANSWER_SECONDS_MAX = 4;
+const ANSWER_BYTES_MAX = 1024 * 1024;
+/** Keys and addresses of a provider change, if seldom. */
+const DESCRIPTION_MS = 3_600_000;
+/** RFC 8176: more than one factor was asked for. */
+const TWO_FACTORS = 'mfa';
+
+type Claims = Readonly<Record<string, unknown>>;
+
+/** Node's own fetch knows no authority of the hospital. Never anything but TLS: node:https refuses another protocol. */
+function fetchTrusting(ca: string | undefined): CustomFetch {
+  return (url, { method, headers, body, signal }) =>
+    new Promise((resolve, reject) => {
+      const options = { method, headers, ...(ca === undefined ? {} : { ca }), ...(signal ? { signal } : {}) };
+      const outgoing = request(url, options, (response) => {
+        const chunks: Buffer[] = [];
+        let bytes = 0;
+        response.on('error', reject);
+        response.on('data', (chunk: Buffer) => {
+          chunks.push(chunk);
+          bytes += chunk.length;
+          if (bytes > ANSWER_BYTES_MAX) response.destroy(new Error('the answer is too long'));
+        });
+        response.on('end', () => {
+          const { statusCode = 500, headers: given } = response;
+          const known = Object.entries(given).flatMap(([name, value]) =>
+            typeof value === 'string' ? [[name, value] as [string, string]] : [],
+          );
+          resolve(new Response(Buffer.concat(chunks), { status: statusCode, headers: known }));
+        });
+      });
+      outgoing.on('error', reject);
+      outgoing.end(body instanceof URLSearchParams ? body.toString() : (body as string | undefined));
+    });
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value.trim() : '');
+const textsOf = (value: unknown): readonly string[] =>
+  [value].flat().filter((one): one is string => typeof one === 'string');
+
+/**
+ * Of what the browser has brought: cancelled, forged, used before, too late. Whatever else fails is between the panel and
+ * the provider.
+ */
+const REFUSALS: ReadonlySet<unknown> = new Set([
+  'OAUTH_AUTHORIZATION_RESPONSE_ERROR',
+  'OAUTH_INVALID_RESPONSE',
+  'OAUTH_JWT_CLAIM_COMPARISON_FAILED',
+  'OAUTH_JWT_TIMESTAMP_CHECK_FAILED',
+  'invalid_grant',
+]);
+
+function isRefusal(error: unknown): boolean {
+  const { code, error: reason } = error as { readonly code?: unknown; readonly error?: unknown };
+  return REFUSALS.has(code) || REFUSALS.has(reason);
+}
+
+export interface OidcSignInOptions {
+  readonly settings: OidcSettings;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export class OidcSignIn implements HouseSignInPort {
+  readonly #options: OidcSignInOptions;
+  #known: { readonly provider: Configuration; readonly atMs: number } | undefined;
+
+  constructor(options: OidcSignInOptions) {
+    this.#options = options;
+  }
+
+  async begin(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }> {
+    const provider = await this.#getProvider();
+    const pending = { state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier() };
+    const url = buildAuthorizationUrl(provider, {
+      redirect_uri: backUrl,
+      scope: this.#options.settings.scope,
+      state: pending.state,
+      nonce: pending.nonce,
+      code_challenge: await calculatePKCECodeChallenge(pending.verifier),
+      code_challenge_method: 'S256',
+    });
+    return { url: url.href, pending };
+  }
+
+  async finish(url: string, pending: SignInPending): Promise<HousePerson> {
+    const provider = await this.#getProvider();
+    let claims: Claims;
+    try {
+      const tokens = await authorizationCodeGrant(provider, new URL(url), {
+        expectedState: pending.state,
+        expectedNonce: pending.nonce,
+        pkceCodeVerifier: pending.verifier,
+        idTokenExpected: true,
+      });
+      const proven: Claims = tokens.claims() ?? {};
+      const told =
+        provider.serverMetadata().userinfo_endpoint === undefined
+          ? {}
+          : await fetchUserInfo(provider, tokens.access_token, textOf(proven['sub']));
+      claims = { ...told, ...proven };
+    } catch (error) {
+      // Its keys may be new; whoever tries again has them.
+      this.#known = undefined;
+      if (!isRefusal(error)) throw this.#away(error);
+      throw this.#refuse(describeErrorChain(error));
+    }
+    return this.#personOf(claims);
+  }
+
+  #personOf(claims: Claims): HousePerson {
+    const { nameClaim, groupsClaim } = this.#options.settings;
+    const [subject, name] = [textOf(claims['sub']), textOf(claims[nameClaim]).toLowerCase()];
+    if (subject === '' || name === '') throw this.#refuse(`there is no claim "${nameClaim}"`);
+    return {
+      from: 'oidc',
+      subject,
+      name,
+      displayName: textOf(claims['name']) || name,
+      groups: textsOf(claims[groupsClaim]),
+      hasSecondFactor: textsOf(claims['amr']).includes(TWO_FACTORS),
+    };
+  }
+
+  async #getProvider(): Promise<Configuration> {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (this.#known !== undefined && nowMs - this.#known.atMs < DESCRIPTION_MS) return this.#known.provider;
+    const { issuer, caFile, clientId, clientSecretFile } = this.#options.settings;
+    try {
+      const [ca, secret] = await Promise.all([
+        caFile === undefined ? undefined : readFile(caFile, 'utf8'),
+        readFile(clientSecretFile, 'utf8'),
+      ]);
+      const provider = await discovery(new URL(issuer), clientId, secret.trim(), undefined, {
+        [customFetch]: fetchTrusting(ca),
+        timeout: ANSWER_SECONDS_MAX,
+      });
+      this.#known = { provider, atMs: nowMs };
+      return provider;
+    } catch (error) {
+      throw this.#away(error);
+    }
+  }
+
+  #refuse(problem: string): Error {
+    this.#options.log.info({ problem }, 'somebody was not proven by the sign-in page of the house');
+    return panelErrors.PANEL_SIGN_IN_REFUSED();
+  }
+
+  #away(error: unknown): Error {
+    const { log, settings } = this.#options;
+    log.warn({ err: error, issuer: settings.issuer }, 'the sign-in page of the house cannot be used');
+    return panelErrors.PANEL_DIRECTORY_AWAY();
+  }
+}

@@ -1,0 +1,151 @@
+/** Accounts and who may do what. */
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
+import { panelErrors } from '../../errors.js';
+import type { Identity } from '../../auth/identity.js';
+import { findForbiddenCombination } from '../../../firmware-config/schema/roles.js';
+import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+import { describeChange } from '../../auth/account-changes.js';
+import { hashProgramKey, makeProgramKey } from '../../auth/api-keys.js';
+import { isProgram, isWallBoard } from '../../auth/model/roles.js';
+import { viewAccount } from '../login/routes.js';
+
+function refuseCombination(roles: readonly string[]): void {
+  const separated = findForbiddenCombination(roles);
+  if (separated.length > 0) throw panelErrors.PANEL_ROLES_SEPARATED({ roles: separated.join(', ') });
+}
+
+function hasSameRoles(before: Pick<AccountRecord, 'roles'>, after: Pick<AccountRecord, 'roles'>): boolean {
+  return before.roles.toSorted().join() === after.roles.toSorted().join();
+}
+
+function getAccount(identity: Identity, accountId: string): AccountRecord {
+  const account = identity.options.book.findAccount(accountId);
+  if (account === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
+  return account;
+}
+
+/** With a local account: whoever gives rights must be able to when the directory of the hospital is away. */
+function givesRights({ roles, isDisabled, origin }: AccountRecord): boolean {
+  return roles.includes('securityAdministrator') && !isDisabled && origin === undefined;
+}
+
+/** What the directory says of an account would come back with its next login. */
+function refuseKeptElsewhere(before: AccountRecord, after: AccountRecord, password?: string): void {
+  if (before.origin === undefined) return;
+  const keptOf = ({ displayName, roles, departments }: AccountRecord): string =>
+    JSON.stringify([displayName, roles.toSorted(), departments.toSorted()]);
+  if (password !== undefined || keptOf(before) !== keptOf(after))
+    throw panelErrors.PANEL_KEPT_ELSEWHERE({ name: before.name });
+}
+
+/** An account that gives no rights any more, and no other that does, is a house without a key. */
+function refuseLastAdministrator(identity: Identity, before: AccountRecord, after: AccountRecord): void {
+  if (!givesRights(before) || givesRights(after)) return;
+  const others = identity.options.book.accounts.filter((one) => one.accountId !== before.accountId);
+  if (!others.some(givesRights)) throw panelErrors.PANEL_LAST_ADMINISTRATOR();
+}
+
+/** What was logged in for less, and for longer than people are, does not go on with more. */
+function endsSessions(before: AccountRecord, after: AccountRecord): boolean {
+  const hasOutgrownKey = after.keyHash !== undefined && !isProgram(after.roles);
+  const hasLeftWall = isWallBoard(before.roles) && !isWallBoard(after.roles);
+  return after.isDisabled || hasOutgrownKey || hasLeftWall;
+}
+
+interface Changes {
+  readonly displayName?: string;
+  readonly roles?: readonly string[];
+  readonly departments?: readonly string[];
+  readonly isDisabled?: boolean;
+}
+
+function changed(
+  account: AccountRecord,
+  { displayName, roles, departments, isDisabled }: Changes,
+): AccountRecord {
+  return {
+    ...account,
+    displayName: displayName ?? account.displayName,
+    roles: roles ?? account.roles,
+    departments: departments ?? account.departments,
+    isDisabled: isDisabled ?? account.isDisabled,
+  };
+}
+
+function addKeys(book: RouteBook, identity: Identity): void {
+  const { rng } = identity.options;
+  /** What the program has open with the key before ends at once. */
+  const setKey = async (before: AccountRecord, key: string | undefined, by: string): Promise<void> => {
+    const keyHash = key === undefined ? undefined : hashProgramKey(key);
+    identity.revokeAll(await identity.change(before, { keyHash }, by), by);
+    identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
+  };
+  book.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
+    const account = getAccount(identity, params.accountId);
+    if (!isProgram(account.roles)) throw panelErrors.PANEL_NO_PROGRAM({ name: account.name });
+    const key = makeProgramKey(rng);
+    await setKey(account, key, session.account.accountId);
+    return { key };
+  });
+  book.add('DELETE /api/accounts/:accountId/key', async ({ params, session }) => {
+    await setKey(getAccount(identity, params.accountId), undefined, session.account.accountId);
+    return { done: true };
+  });
+}
+
+export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): void {
+  const { book: accounts, store } = identity.options;
+  book.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
+  book.add('POST /api/accounts', async ({ body, session }) => {
+    const { password, ...fields } = body;
+    refuseCombination(fields.roles);
+    const by = session.account.accountId;
+    if (password === undefined && !isProgram(fields.roles))
+      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'none was given' });
+    const secret =
+      password === undefined
+        ? {}
+        : { passwordHash: await identity.hashNew(password, fields), isPasswordGiven: true };
+    const account = identity.newRecord({ ...fields, by, ...secret });
+    if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
+    accounts.learn({ accounts: [account] });
+    identity.audit(by, 'accountAdded', account.name, 'done', {
+      roles: account.roles.join(' '),
+      departments: account.departments.join(' '),
+    });
+    return viewAccount(account);
+  });
+  book.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
+    const before = getAccount(identity, params.accountId);
+    const { revision, password, resetSecondFactor = false, ...changes } = body;
+    if (revision !== before.revision) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: before.name });
+    const { totpKey, ...after } = changed(before, changes);
+    refuseKeptElsewhere(before, after, password);
+    // The first account sets up the site alone: it keeps what it has until somebody changes it.
+    if (!hasSameRoles(before, after)) refuseCombination(after.roles);
+    refuseLastAdministrator(identity, before, after);
+    const by = session.account.accountId;
+    const next: AccountRecord = {
+      ...after,
+      ...(totpKey === undefined || resetSecondFactor ? {} : { totpKey }),
+      passkeys: resetSecondFactor ? [] : before.passkeys,
+      ...(password === undefined
+        ? {}
+        : {
+            passwordHash: await identity.hashNew(password, after),
+            isPasswordGiven: by !== before.accountId,
+          }),
+    };
+    const done = await identity.replace(next, by);
+    // Whoever had another password or another phone a moment ago shall not go on with them.
+    if (password !== undefined || resetSecondFactor || endsSessions(before, done))
+      identity.revokeAll(done, by);
+    identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));
+    return viewAccount(done);
+  });
+  book.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {
+    identity.revokeAll(getAccount(identity, params.accountId), session.account.accountId);
+    return { done: true };
+  });
+  addKeys(book, identity);
+}

@@ -1,0 +1,234 @@
+/** What waits for a second person. */
+import { App, Button, Card, Form, Input, InputNumber, Tag } from 'antd';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { ApprovalView } from '../api.ts';
+import { findApprovalAction, mayAsk, mayDecide } from '../../../auth/model/approval-actions.ts';
+import { ask } from '../../../ui/api.ts';
+import { errorText } from '../../../ui/error-text.ts';
+import { timeText } from '../../../ui/clock.ts';
+import { FormFrame } from '../../../ui/form-frame.tsx';
+import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { OlderOnes, PAGE, useLongList } from '../../../ui/long-list.tsx';
+import { Shown } from '../../../ui/notice.tsx';
+import { useSite } from '../../../ui/site-context.ts';
+
+const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
+
+interface Wish {
+  readonly subject: string;
+  readonly reason: string;
+  readonly hours: number;
+}
+
+function Request({ close, done }: { readonly close: () => void; readonly done: () => void }): ReactNode {
+  const t = useTexts();
+  const needed = [{ required: true, message: t('login.needed') }];
+  return (
+    <FormFrame<Wish>
+      title={t('approval.ask')}
+      initial={{ hours: 24 }}
+      send={(wish) => ask('POST /api/approvals', { body: { kind: 'general', ...wish } }).then(done)}
+      close={close}
+      saveText={t('approval.send')}
+    >
+      <Form.Item name="subject" label={t('approval.what')} rules={needed}>
+        <Input maxLength={200} />
+      </Form.Item>
+      <Form.Item name="reason" label={t('approval.why')} rules={needed}>
+        <Input.TextArea rows={3} maxLength={500} />
+      </Form.Item>
+      <Form.Item name="hours" label={t('approval.hours')} rules={needed}>
+        <InputNumber min={1} max={168} precision={0} />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+function Refusal({ one, close, done }: DecisionProps & { readonly close: () => void }): ReactNode {
+  const t = useTexts();
+  return (
+    <FormFrame<{ readonly note?: string }>
+      title={t('approval.refuse')}
+      initial={{}}
+      send={({ note = '' }) => decide(one, 'refuse', note).then(done)}
+      close={close}
+      saveText={t('approval.refuse')}
+    >
+      <Form.Item name="note" label={t('approval.refuseWhy')}>
+        <Input.TextArea rows={3} maxLength={500} autoFocus />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+interface DecisionProps {
+  readonly one: ApprovalView;
+  readonly done: () => void;
+}
+
+function decide(
+  { approvalId }: ApprovalView,
+  decision: 'approve' | 'refuse' | 'withdraw',
+  note = '',
+): Promise<ApprovalView> {
+  return ask('POST /api/approvals/:approvalId/decision', {
+    params: { approvalId },
+    body: { decision, note },
+  });
+}
+
+function Decisions({ one, done }: DecisionProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { message } = App.useApp();
+  const [isRefusing, setRefusing] = useState(false);
+  /** Until the list says what has become of it. */
+  const [isDecided, setDecided] = useState(false);
+  const send = (decision: 'approve' | 'withdraw'): void => {
+    setDecided(true);
+    decide(one, decision).then(done, (error: unknown) => {
+      setDecided(false);
+      void message.error(errorText(t, error));
+      // Somebody else may have been quicker.
+      done();
+    });
+  };
+  if (one.state !== 'pending') return null;
+  if (one.requestedBy === account.accountId)
+    return (
+      <>
+        <span className="hint">{t('approval.other')}</span>{' '}
+        <Button
+          size="small"
+          disabled={isDecided}
+          onClick={() => {
+            send('withdraw');
+          }}
+        >
+          {t('approval.withdraw')}
+        </Button>
+      </>
+    );
+  if (!mayDecide(one.kind, account.roles)) return null;
+  return (
+    <>
+      <Button
+        size="small"
+        type="primary"
+        disabled={isDecided}
+        onClick={() => {
+          send('approve');
+        }}
+      >
+        {t('approval.approve')}
+      </Button>{' '}
+      <Button
+        size="small"
+        danger
+        disabled={isDecided}
+        onClick={() => {
+          setRefusing(true);
+        }}
+      >
+        {t('approval.refuse')}
+      </Button>
+      {isRefusing ? (
+        <Refusal
+          one={one}
+          done={done}
+          close={() => {
+            setRefusing(false);
+          }}
+        />
+      ) : null}
+    </>
+  );
+}
+
+function Approval({ one, done }: DecisionProps): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const isOfNode = findApprovalAction(one.kind)?.about === 'node';
+  const subject = isOfNode ? one.subject.toUpperCase() : one.subject;
+  const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
+  return (
+    <Card size="small" className="gap-below">
+      <Tag color={COLOURS[one.state] ?? 'default'}>{wordOf(t, 'approvalState', one.state)}</Tag>{' '}
+      <b>{wordOf(t, 'approvalAction', one.kind, { subject })}</b>
+      <p>{one.reason}</p>
+      <p className="hint">
+        {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}
+        {one.state === 'pending' ? ` · ${t('approval.until', { time: at(one.expiresWallMs) })}` : ''}
+        {one.decidedByName === null ? '' : ` · ${t('approval.decidedBy', { name: one.decidedByName })}`}
+      </p>
+      {one.decisionNote === null ? null : <p>{t('approval.note', { note: one.decisionNote })}</p>}
+      <Decisions one={one} done={done} />
+    </Card>
+  );
+}
+
+/** @param last another one may be of the same millisecond */
+function readApprovals(last: ApprovalView | undefined): Promise<readonly ApprovalView[]> {
+  const before = last === undefined ? {} : { before: last.requestedWallMs + 1 };
+  return ask('GET /api/approvals', { query: { ...before, limit: PAGE } });
+}
+
+function approvalIdOf({ approvalId }: ApprovalView): string {
+  return approvalId;
+}
+
+/** What waits is in the live picture: when it changes, so has the list. */
+function useNews(again: () => void): void {
+  const { picture } = useLive();
+  const waiting = picture?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' ');
+  const seen = useRef(waiting);
+  useEffect(() => {
+    if (seen.current === waiting) return;
+    seen.current = waiting;
+    again();
+  }, [waiting, again]);
+}
+
+export default function ApprovalsPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const [isAsking, setAsking] = useState(false);
+  const { asked, again, found, isWhole, readOlder } = useLongList(readApprovals, approvalIdOf);
+  useNews(again);
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('nav.approvals')}</h1>
+        {mayAsk('general', account.roles) ? (
+          <Button
+            type="primary"
+            onClick={() => {
+              setAsking(true);
+            }}
+          >
+            {t('approval.ask')}
+          </Button>
+        ) : null}
+      </div>
+      <Shown asked={asked} again={again} isEmpty={(all) => all.length === 0} emptyText={t('approval.none')}>
+        {() => (
+          <>
+            {found.map((one) => (
+              <Approval key={one.approvalId} one={one} done={again} />
+            ))}
+            <OlderOnes isWhole={isWhole} readOlder={readOlder} />
+          </>
+        )}
+      </Shown>
+      {isAsking ? (
+        <Request
+          close={() => {
+            setAsking(false);
+          }}
+          done={again}
+        />
+      ) : null}
+    </>
+  );
+}

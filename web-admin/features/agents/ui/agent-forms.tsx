@@ -1,0 +1,201 @@
+/** What people change about those who work here. */
+import { App, Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { Directory } from '../../../site-state/directory.ts';
+import type { PictureSeat } from '../../../site-state/site-snapshot.ts';
+import { ask } from '../../../ui/api.ts';
+import { errorText } from '../../../ui/error-text.ts';
+import { FormFrame } from '../../../ui/form-frame.tsx';
+import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { useSite } from '../../../ui/site-context.ts';
+
+export type CallTaker = Directory['callTakers'][number];
+
+/** All nodes go by it at once. Whatever came of it, what is there is shown anew: somebody else may have changed it. */
+function useSaving(): (work: Promise<unknown>) => Promise<void> {
+  const t = useTexts();
+  const { refresh } = useSite();
+  const { message } = App.useApp();
+  return async (work) => {
+    await work.finally(refresh);
+    void message.success(t('people.saved'));
+  };
+}
+
+function Duties(): ReactNode {
+  const { t, language } = useSpoken();
+  const { directory } = useSite();
+  const skills = new Set([...directory.seats, ...directory.callTakers].flatMap((one) => one.skills));
+  return (
+    <>
+      <Form.Item name="departments" label={t('people.departments')}>
+        <Select
+          mode="multiple"
+          options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+        />
+      </Form.Item>
+      <Form.Item name="skills" label={t('people.skills')} extra={t('people.skillsHelp')}>
+        <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
+      </Form.Item>
+    </>
+  );
+}
+
+interface CallTakerValues {
+  readonly id: string;
+  readonly name: string;
+  readonly pin?: string;
+  readonly departments: string[];
+  readonly skills: string[];
+  readonly language: 'zh' | 'en';
+  readonly account?: string;
+}
+
+function RemoveButton({
+  callTaker,
+  close,
+}: {
+  readonly callTaker: CallTaker;
+  readonly close: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { refresh } = useSite();
+  const { message } = App.useApp();
+  const { id, name } = callTaker;
+  const remove = (): void => {
+    ask('DELETE /api/people/call-takers/:callTakerId', { params: { callTakerId: id } }).then(
+      () => {
+        refresh();
+        close();
+      },
+      (error: unknown) => void message.error(errorText(t, error)),
+    );
+  };
+  return (
+    <Popconfirm title={t('people.removeSure', { name })} onConfirm={remove}>
+      <Button danger className="left-act">
+        {t('people.remove')}
+      </Button>
+    </Popconfirm>
+  );
+}
+
+/** @param props.callTaker undefined: a new one */
+export function CallTakerForm(props: {
+  readonly callTaker: CallTaker | undefined;
+  readonly close: () => void;
+}): ReactNode {
+  const { callTaker, close } = props;
+  const t = useTexts();
+  const saving = useSaving();
+  const isNew = callTaker === undefined;
+  const needed = { required: true, message: t('login.needed') };
+  const send = ({ id, pin = '', account = '', ...values }: CallTakerValues): Promise<unknown> =>
+    saving(
+      ask('POST /api/people/call-takers/:callTakerId', {
+        params: { callTakerId: id },
+        body: {
+          ...values,
+          isNew,
+          ...(pin === '' ? {} : { pin }),
+          ...(account === '' ? {} : { account }),
+          ...(isNew ? {} : { revision: callTaker.revision }),
+        },
+      }),
+    );
+  return (
+    <FormFrame<CallTakerValues>
+      title={isNew ? t('people.add') : callTaker.name}
+      initial={
+        isNew
+          ? { departments: [], skills: [], language: 'zh' }
+          : {
+              ...callTaker,
+              departments: [...callTaker.departments],
+              skills: [...callTaker.skills],
+              language: callTaker.language === 'en' ? 'en' : 'zh',
+            }
+      }
+      send={send}
+      close={close}
+      extra={isNew ? null : <RemoveButton callTaker={callTaker} close={close} />}
+    >
+      <Form.Item
+        name="id"
+        label={t('people.id')}
+        extra={isNew ? t('people.idHelp') : undefined}
+        rules={[{ ...needed, pattern: /^\d{1,16}$/, message: t('people.idHelp') }]}
+      >
+        <Input disabled={!isNew} maxLength={16} inputMode="numeric" autoComplete="off" />
+      </Form.Item>
+      <Form.Item name="name" label={t('people.name')} rules={[needed]}>
+        <Input maxLength={64} autoComplete="off" />
+      </Form.Item>
+      <Form.Item
+        name="pin"
+        label={t(isNew ? 'people.pin' : 'people.newPin')}
+        rules={[{ required: isNew, pattern: /^\d{4,16}$/, message: t('people.pin') }]}
+      >
+        <Input.Password maxLength={16} inputMode="numeric" autoComplete="new-password" />
+      </Form.Item>
+      <Duties />
+      <Form.Item name="language" label={t('people.language')}>
+        <Select
+          options={[
+            { value: 'zh', label: t('promptLanguage.zh-CN') },
+            { value: 'en', label: t('promptLanguage.en') },
+          ]}
+        />
+      </Form.Item>
+      <Form.Item name="account" label={t('people.account')} extra={t('people.accountHelp')}>
+        <Input maxLength={128} autoComplete="off" />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+interface SeatValues {
+  readonly departments: string[];
+  readonly skills: string[];
+  readonly takesEmergencies: boolean;
+}
+
+export function SeatForm({
+  seat,
+  close,
+}: {
+  readonly seat: PictureSeat;
+  readonly close: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const saving = useSaving();
+  const { seatId, extension, takesEmergencies } = seat;
+  // As it was set up: what the picture shows is that of whoever sits there. And as it was when the window was opened: who
+  // changes it meanwhile is not to be overwritten.
+  const [known] = useState(() => directory.seats.find(({ id }) => id === seatId));
+  return (
+    <FormFrame<SeatValues>
+      title={`${t('people.phone')} ${extension}`}
+      initial={{
+        departments: [...(known?.departments ?? [])],
+        skills: [...(known?.skills ?? [])],
+        takesEmergencies: known?.takesEmergencies ?? takesEmergencies,
+      }}
+      send={(duties) =>
+        saving(
+          ask('POST /api/people/seats/:seatId', {
+            params: { seatId },
+            body: { ...duties, ...(known === undefined ? {} : { revision: known.revision }) },
+          }),
+        )
+      }
+      close={close}
+    >
+      <Duties />
+      <Form.Item name="takesEmergencies" label={t('people.takesEmergencies')} valuePropName="checked">
+        <Switch />
+      </Form.Item>
+    </FormFrame>
+  );
+}

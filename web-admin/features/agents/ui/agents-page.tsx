@@ -1,0 +1,176 @@
+/** Who sits where and can be rung. */
+import { EditOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Empty, Skeleton, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { PictureCall, PictureSeat } from '../../../site-state/site-snapshot.ts';
+import { RUNS_SITE } from '../../../auth/model/roles.ts';
+import { durationText, useNow } from '../../../ui/clock.ts';
+import { useSpoken, wordOf } from '../../../ui/i18n.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { callTakerName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
+import { CallTakerForm, SeatForm, type CallTaker } from './agent-forms.tsx';
+
+interface SeatProps {
+  readonly seat: PictureSeat;
+  readonly call: PictureCall | undefined;
+  readonly nowMs: number;
+  /** Undefined for who may not. */
+  readonly edit: (() => void) | undefined;
+}
+
+function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
+  const { t, language } = useSpoken();
+  const { directory } = useSite();
+  const { extension, callTakerId, state, isReachable, takesEmergencies, reason, departmentIds, node } = seat;
+  const shown = isReachable ? state : 'unreachable';
+  const why = directory.reasons.find(({ code }) => code === reason)?.names[language];
+  return (
+    <li className={`seat seat-${shown}`}>
+      <div className="seat-head">
+        <b>{extension}</b>
+        {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        <span className="seat-node">{node === null ? '' : node.toUpperCase()}</span>
+        {edit === undefined ? null : (
+          <Button
+            type="text"
+            size="small"
+            icon={<EditOutlined />}
+            aria-label={`${t('people.editSeat')} ${extension}`}
+            onClick={edit}
+          />
+        )}
+      </div>
+      <div className="seat-who">
+        {callTakerId === null ? t('seat.nobody') : callTakerName(directory, callTakerId)}
+      </div>
+      <div className="seat-state">
+        {wordOf(t, 'seatState', shown)}
+        {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
+        {call === undefined ? '' : ` · ${durationText(nowMs - call.openedWallMs)}`}
+      </div>
+      <div className="hint">
+        {departmentIds.map((id) => departmentName(directory, id, language)).join(' · ')}
+      </div>
+    </li>
+  );
+}
+
+/** Whoever has just changed a seat sees what it has led to. */
+function OneSided(): ReactNode {
+  const { t, language } = useSpoken();
+  const { directory } = useSite();
+  return (directory.oneSided ?? []).map(({ departmentId, node, isOfEmergencies }) => (
+    <Alert
+      key={departmentId}
+      showIcon
+      type="warning"
+      className="gap-below"
+      title={t(isOfEmergencies ? 'people.oneSidedEmergencies' : 'people.oneSided', {
+        department: departmentName(directory, departmentId, language),
+        node: node.toUpperCase(),
+      })}
+    />
+  ));
+}
+
+export default function PeoplePage(): ReactNode {
+  const { t, language } = useSpoken();
+  const { directory, account } = useSite();
+  const { picture } = useLive();
+  const nowMs = useNow();
+  const [seatId, setSeatId] = useState<string>();
+  const [shown, setShown] = useState<{ readonly callTaker: CallTaker | undefined }>();
+  const mayChange = hasRole(account, ...RUNS_SITE);
+  if (picture === undefined) return <Skeleton active />;
+  const callOf = (seatId: string): PictureCall | undefined =>
+    picture.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
+  const chosen = picture.seats.find((seat) => seat.seatId === seatId);
+  const isIn = new Set(picture.seats.map(({ callTakerId }) => callTakerId));
+  return (
+    <>
+      <h1>{t('nav.people')}</h1>
+      <OneSided />
+      {picture.seats.length === 0 ? <Empty description={t('seat.none')} /> : null}
+      <ul className="seats">
+        {picture.seats.map((seat) => (
+          <SeatCard
+            key={seat.seatId}
+            seat={seat}
+            call={callOf(seat.seatId)}
+            nowMs={nowMs}
+            edit={
+              mayChange
+                ? () => {
+                    setSeatId(seat.seatId);
+                  }
+                : undefined
+            }
+          />
+        ))}
+      </ul>
+      {chosen === undefined ? null : (
+        <SeatForm
+          key={chosen.seatId}
+          seat={chosen}
+          close={() => {
+            setSeatId(undefined);
+          }}
+        />
+      )}
+      {shown === undefined ? null : (
+        <CallTakerForm
+          callTaker={shown.callTaker}
+          close={() => {
+            setShown(undefined);
+          }}
+        />
+      )}
+      <Card
+        size="small"
+        title={t('people.callTakers')}
+        className="gap-above"
+        extra={
+          mayChange ? (
+            <Button
+              size="small"
+              onClick={() => {
+                setShown({ callTaker: undefined });
+              }}
+            >
+              {t('people.add')}
+            </Button>
+          ) : null
+        }
+      >
+        <ul className="people">
+          {directory.callTakers.map((callTaker) => {
+            const { id, name, departments, skills } = callTaker;
+            return (
+              <li key={id}>
+                <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
+                <b>{name}</b> <span className="hint">{id}</span>
+                <span className="hint">
+                  {[...departments.map((one) => departmentName(directory, one, language)), ...skills].join(
+                    ' · ',
+                  )}
+                </span>
+                <span className="people-state">{t(isIn.has(id) ? 'people.in' : 'people.out')}</span>
+                {mayChange ? (
+                  <Button
+                    type="text"
+                    size="small"
+                    icon={<EditOutlined />}
+                    aria-label={`${t('people.edit')} ${name}`}
+                    onClick={() => {
+                      setShown({ callTaker });
+                    }}
+                  />
+                ) : null}
+              </li>
+            );
+          })}
+        </ul>
+      </Card>
+    </>
+  );
+}

@@ -1,0 +1,333 @@
+/** Two steps: a password, then a second factor; the very first time, a code of the node and an account. */
+import { App, Button, Card, Divider, Form, Input, QRCode, Steps, Typography, type FormInstance } from 'antd';
+import { useEffect, useState, type ReactNode } from 'react';
+import type { SessionView } from '../api.ts';
+import { ask, type ApiError } from '../../../ui/api.ts';
+import { useSending } from '../../../ui/form-frame.tsx';
+import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { LanguageButton } from '../../../ui/language-button.tsx';
+import { ErrorNotice } from '../../../ui/notice.tsx';
+import { showPasskey } from '../../../ui/passkeys.ts';
+import { toApiError } from '../../../ui/use-query.ts';
+import { useTitle } from '../../../ui/use-title.ts';
+import type { GateProps } from '../../../ui/gate.tsx';
+import { PasswordForm } from './password-form.tsx';
+
+interface StepProps {
+  readonly session: SessionView;
+  readonly setSession: (session: SessionView) => void;
+}
+
+function PasswordStep({ setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<{ name: string; password: string }>();
+  const { isBusy, notice, send } = useSending(form);
+  return (
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      onFinish={(body) => {
+        send(() => ask('POST /api/session', { body }), setSession);
+      }}
+    >
+      <Form.Item
+        name="name"
+        label={t('login.name')}
+        rules={[{ required: true, message: t('login.nameNeeded') }]}
+      >
+        <Input autoComplete="username" autoFocus maxLength={64} />
+      </Form.Item>
+      <Form.Item
+        name="password"
+        label={t('login.password')}
+        rules={[{ required: true, message: t('login.passwordNeeded') }]}
+      >
+        <Input.Password autoComplete="current-password" maxLength={128} />
+      </Form.Item>
+      {notice}
+      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+        {t('login.next')}
+      </Button>
+    </Form>
+  );
+}
+
+function FirstStep({ setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<{ code: string; name: string; displayName: string; password: string }>();
+  const { isBusy, notice, send } = useSending(form);
+  const needed = [{ required: true, message: t('login.needed') }];
+  return (
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      onFinish={(body) => {
+        send(() => ask('POST /api/session/first', { body }), setSession);
+      }}
+    >
+      <Typography.Paragraph>{t('first.intro')}</Typography.Paragraph>
+      <Form.Item name="code" label={t('first.code')} rules={needed} extra={t('first.codeHelp')}>
+        <Input autoComplete="off" autoFocus maxLength={40} />
+      </Form.Item>
+      <Form.Item name="name" label={t('login.name')} rules={needed}>
+        <Input autoComplete="username" maxLength={32} />
+      </Form.Item>
+      <Form.Item name="displayName" label={t('first.displayName')} rules={needed}>
+        <Input autoComplete="name" maxLength={64} />
+      </Form.Item>
+      <Form.Item
+        name="password"
+        label={t('login.password')}
+        extra={t('first.passwordHelp')}
+        rules={[...needed, { min: 12, message: t('first.passwordHelp') }]}
+      >
+        <Input.Password autoComplete="new-password" maxLength={128} />
+      </Form.Item>
+      {notice}
+      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+        {t('first.make')}
+      </Button>
+    </Form>
+  );
+}
+
+/** What the second step sends; whoever was too slow for it begins with the first one again. */
+function useStep(setSession: StepProps['setSession'], form?: FormInstance) {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const sending = useSending(form);
+  const send = (work: () => Promise<SessionView>): void => {
+    sending.send(
+      () =>
+        work().catch((error: unknown) => {
+          if (toApiError(error).body.code !== 'PANEL_NOT_LOGGED_IN') throw error;
+          void message.warning(t('second.over'));
+          return ask('GET /api/session');
+        }),
+      setSession,
+    );
+  };
+  return { ...sending, send };
+}
+
+function CodeForm({
+  setSession,
+  label,
+}: {
+  readonly setSession: StepProps['setSession'];
+  readonly label: string;
+}): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<{ code: string }>();
+  const { isBusy, notice, send } = useStep(setSession, form);
+  return (
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      onFinish={({ code }) => {
+        send(() => ask('POST /api/session/totp', { body: { code: code.replaceAll(' ', '') } }));
+      }}
+    >
+      <Form.Item name="code" label={label} rules={[{ required: true, message: t('second.codeNeeded') }]}>
+        <Input
+          inputMode="numeric"
+          autoComplete="one-time-code"
+          autoFocus
+          maxLength={7}
+          size="large"
+          className="code-input"
+        />
+      </Form.Item>
+      {notice}
+      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+        {t('second.finish')}
+      </Button>
+    </Form>
+  );
+}
+
+function EnrolStep({ setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const [made, setMade] = useState<{ key: string; uri: string }>();
+  const [error, setError] = useState<ApiError>();
+  useEffect(() => {
+    let isCurrent = true;
+    ask('POST /api/session/totp/enrol').then(
+      (answer) => {
+        if (isCurrent) setMade(answer);
+      },
+      (problem: unknown) => {
+        if (isCurrent) setError(toApiError(problem));
+      },
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, []);
+  return (
+    <>
+      <Typography.Paragraph>{t('second.enrol')}</Typography.Paragraph>
+      {error === undefined ? null : <ErrorNotice error={error} />}
+      {made === undefined ? null : (
+        <div className="enrol">
+          <QRCode
+            value={made.uri}
+            size={168}
+            type="svg"
+            bgColor="#ffffff"
+            color="#000000"
+            aria-label={t('second.picture')}
+          />
+          <Typography.Text copyable code className="key">
+            {made.key}
+          </Typography.Text>
+        </div>
+      )}
+      <CodeForm setSession={setSession} label={t('second.code')} />
+    </>
+  );
+}
+
+function PasskeyButton({ setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useStep(setSession);
+  const use = (): void => {
+    send(async () => {
+      const response = await showPasskey(await ask('POST /api/session/passkey/options'));
+      return ask('POST /api/session/passkey', { body: { response } });
+    });
+  };
+  return (
+    <>
+      <Button block size="large" loading={isBusy} onClick={use} className="gap-above gap-below">
+        {t('second.passkey')}
+      </Button>
+      {notice}
+    </>
+  );
+}
+
+function SecondStep(props: StepProps): ReactNode {
+  const t = useTexts();
+  const { session, setSession } = props;
+  const { isBusy, send } = useSending();
+  const back = (): void => {
+    send(async () => {
+      // Over already: then it is the first step all the same.
+      await ask('DELETE /api/session/second').catch(() => undefined);
+      return ask('GET /api/session');
+    }, setSession);
+  };
+  return (
+    <>
+      {session.second?.enrol === true ? <EnrolStep {...props} /> : null}
+      {session.second?.totp === true ? <CodeForm setSession={setSession} label={t('second.code')} /> : null}
+      {session.second?.passkey === true ? <PasskeyButton {...props} /> : null}
+      <Button type="link" block loading={isBusy} onClick={back}>
+        {t('second.back')}
+      </Button>
+    </>
+  );
+}
+
+/** What the browser has come back from the sign-in page of the hospital with; it is used once and leaves the address. */
+function takeHouseAnswer(): string | undefined {
+  const { search, pathname, hash } = window.location;
+  if (!/[?&]state=/.test(search)) return undefined;
+  window.history.replaceState(null, '', `${pathname}${hash}`);
+  return search;
+}
+
+function HouseButton({ session, setSession }: StepProps): ReactNode {
+  const { t, language } = useSpoken();
+  const { isBusy, notice, send } = useSending();
+  useEffect(() => {
+    const query = takeHouseAnswer();
+    if (query !== undefined)
+      send(() => ask('POST /api/session/house/answer', { body: { query } }), setSession);
+    // Once, when the page opens.
+  }, []);
+  const leave = (): void => {
+    send(async () => {
+      const { url } = await ask('POST /api/session/house');
+      window.location.assign(url);
+      return session;
+    }, setSession);
+  };
+  if (session.signInPage === undefined) return null;
+  return (
+    <>
+      <Divider plain>{t('login.or')}</Divider>
+      {notice}
+      <Button block size="large" loading={isBusy} onClick={leave}>
+        {session.signInPage[language]}
+      </Button>
+    </>
+  );
+}
+
+function LoginFrame({ node, children }: { readonly node: string; readonly children: ReactNode }): ReactNode {
+  const t = useTexts();
+  useTitle(t('login.title'));
+  return (
+    <main className="login">
+      <Card className="login-card">
+        <div className="login-head">
+          <h1>
+            <span className="brand-mark" aria-hidden="true" /> Wardline
+          </h1>
+          <LanguageButton />
+        </div>
+        {children}
+        <p className="login-foot">{node === '' ? '' : t('head.servedBy', { node: node.toUpperCase() })}</p>
+      </Card>
+    </main>
+  );
+}
+
+/** Whoever has given the password knows it, too. */
+export function GivenPasswordPage({ session, setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const [error, setError] = useState<ApiError>();
+  const goOn = (): void => {
+    ask('GET /api/session').then(setSession, (problem: unknown) => {
+      setError(toApiError(problem));
+    });
+  };
+  return (
+    <LoginFrame node={session.node}>
+      <Typography.Paragraph>{t('given.intro')}</Typography.Paragraph>
+      {error === undefined ? null : <ErrorNotice error={error} again={goOn} />}
+      <PasswordForm onDone={goOn} />
+    </LoginFrame>
+  );
+}
+
+export function LoginPage(props: StepProps & GateProps): ReactNode {
+  const t = useTexts();
+  const { session } = props;
+  const isSecond = session.state === 'second';
+  return (
+    <LoginFrame node={session.node}>
+      <Steps
+        size="small"
+        current={isSecond ? 1 : 0}
+        items={[{ title: t(session.isFirst ? 'first.title' : 'login.title') }, { title: t('second.title') }]}
+        className="gap-below"
+      />
+      {isSecond ? (
+        <SecondStep {...props} />
+      ) : session.isFirst ? (
+        <FirstStep {...props} />
+      ) : (
+        <>
+          <PasswordStep {...props} />
+          <HouseButton {...props} />
+        </>
+      )}
+    </LoginFrame>
+  );
+}

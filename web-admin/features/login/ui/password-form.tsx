@@ -1,0 +1,45 @@
+/** A new password of one's own. */
+import { App, Button, Form, Input } from 'antd';
+import type { ReactNode } from 'react';
+import { ask } from '../../../ui/api.ts';
+import { useSending } from '../../../ui/form-frame.tsx';
+import { useTexts } from '../../../ui/i18n.tsx';
+
+export function PasswordForm({ onDone }: { readonly onDone?: () => void }): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [form] = Form.useForm<{ old: string; password: string }>();
+  const { isBusy, notice, send } = useSending(form);
+  const change = (body: { old: string; password: string }): void => {
+    send(
+      () => ask('POST /api/session/password', { body }),
+      () => {
+        form.resetFields();
+        void message.success(t('settings.passwordDone'));
+        onDone?.();
+      },
+    );
+  };
+  return (
+    <Form form={form} layout="vertical" requiredMark={false} onFinish={change}>
+      <Form.Item
+        name="old"
+        label={t('settings.oldPassword')}
+        rules={[{ required: true, message: t('login.needed') }]}
+      >
+        <Input.Password autoComplete="current-password" maxLength={128} />
+      </Form.Item>
+      <Form.Item
+        name="password"
+        label={t('settings.newPassword')}
+        rules={[{ required: true, min: 12, message: t('first.passwordHelp') }]}
+      >
+        <Input.Password autoComplete="new-password" maxLength={128} />
+      </Form.Item>
+      {notice}
+      <Button type="primary" htmlType="submit" loading={isBusy}>
+        {t('settings.changePassword')}
+      </Button>
+    </Form>
+  );
+}

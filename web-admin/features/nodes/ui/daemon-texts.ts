@@ -1,0 +1,27 @@
+/** What the node service says of a daemon, in the language of the page; what is not known here is shown as it was said. */
+import type { Texts } from '../../../ui/i18n.tsx';
+import type { TextKey } from '../../../ui/texts-zh.ts';
+
+const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
+  [/^partner follows$/, 'daemonDetail.partnerFollows'],
+  [/^nobody follows$/, 'daemonDetail.nobodyFollows'],
+  [/^in sync with (?<of>\S+)$/, 'daemonDetail.inSync'],
+  [/^cannot reach (?<of>[^\s,]+), keeps/, 'daemonDetail.cannotReach'],
+  [/^answers$/, 'daemonDetail.answers'],
+  [/^runs$/, 'daemonDetail.runs'],
+  [/^its process is gone$|ECONNREFUSED/, 'daemonDetail.gone'],
+  [/^gives no answer$|^no answer /, 'daemonDetail.noAnswer'],
+  [/^leader, term \d+$/, 'daemonDetail.leader'],
+  [/^follows (?<of>\w+), term \d+$/, 'daemonDetail.follows'],
+  [/^no leader, term/, 'daemonDetail.noLeader'],
+  [/, not in step with it$/, 'daemonDetail.behind'],
+];
+
+export function daemonDetail(t: Texts, detail: string): string {
+  for (const [said, key] of DETAILS) {
+    const found = said.exec(detail);
+    if (found !== null)
+      return t(key, { of: (found.groups?.['of'] ?? '').replace(/^[a-z]$/, (id) => id.toUpperCase()) });
+  }
+  return detail;
+}

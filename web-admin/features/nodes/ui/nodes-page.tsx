@@ -1,0 +1,295 @@
+/** Every machine: what runs on it, what it holds, and what would happen if it died now. */
+import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { RESTARTABLE, type RestartableService } from '../../../../firmware-config/schema/restartable.ts';
+import type { LivePicture, PictureNode } from '../../../site-state/site-snapshot.ts';
+import { ask } from '../../../ui/api.ts';
+import { errorText } from '../../../ui/error-text.ts';
+import { durationText, timeText } from '../../../ui/clock.ts';
+import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { toApiError } from '../../../ui/use-query.ts';
+import { moodOf } from '../../overview/ui/site-topology.tsx';
+import { decideLoss } from '../../../site-state/model/decide-loss.ts';
+import { daemonDetail } from './daemon-texts.ts';
+import { IslandNotice } from './isolation-notice.tsx';
+import { ServiceAddresses } from './service-addresses.tsx';
+
+const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
+
+function moodColour(state: string): string {
+  return Object.hasOwn(MOODS, state) ? MOODS[state as keyof typeof MOODS] : 'default';
+}
+
+function Loss({ node, picture }: { readonly node: PictureNode; readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  return (
+    <section className="loss">
+      <h3>{t('loss.title')}</h3>
+      <ul>
+        {decideLoss(node, picture).map(({ code, params }) => (
+          <li key={code}>{t(`loss.${code}`, params)}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function MoveButton({ home, holder }: { readonly home: string; readonly holder: string }): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const move = (): void => {
+    setBusy(true);
+    ask('POST /api/addresses/:home/move', { params: { home } })
+      .then(
+        () => {
+          void message.success(t('move.done'));
+        },
+        (error: unknown) => {
+          // The page is served by the address that has moved: the answer had no way back.
+          if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.unheard'));
+          else void message.error(errorText(t, error));
+        },
+      )
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  return (
+    <Popconfirm title={t('move.sure')} description={t('move.effect')} onConfirm={move}>
+      <Button size="small" loading={isBusy}>
+        {t(holder === home ? 'move.away' : 'move.home')}
+      </Button>
+    </Popconfirm>
+  );
+}
+
+function DrainButton({ node }: { readonly node: PictureNode }): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const { nodeId, isDraining } = node;
+  const drain = (): void => {
+    setBusy(true);
+    ask('POST /api/nodes/:node/drain', { params: { node: nodeId }, body: { isDraining: !isDraining } })
+      .then(
+        () => void message.success(t('drain.done')),
+        (error: unknown) => void message.error(errorText(t, error)),
+      )
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  const button = (onClick?: () => void): ReactNode => (
+    <Button size="small" loading={isBusy} onClick={onClick}>
+      {t(isDraining ? 'drain.stop' : 'drain.start')}
+    </Button>
+  );
+  if (isDraining) return button(drain);
+  return (
+    <Popconfirm
+      title={t('drain.sure', { node: nodeId.toUpperCase() })}
+      description={t('drain.effect')}
+      onConfirm={drain}
+    >
+      {button()}
+    </Popconfirm>
+  );
+}
+
+/** A node without a partner keeps no copy of one. */
+function restartableOf({ daemons }: PictureNode): readonly RestartableService[] {
+  const hasCopy = daemons.some(({ name }) => name === 'redis-partner');
+  return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasCopy);
+}
+
+function RestartButton({ node }: { readonly node: PictureNode }): ReactNode {
+  const t = useTexts();
+  const { message, modal } = App.useApp();
+  const { nodeId } = node;
+  const restart = async (service: RestartableService): Promise<void> => {
+    try {
+      await ask('POST /api/nodes/:node/services/:service/restart', { params: { node: nodeId, service } });
+      void message.success(t('restart.done', { service }));
+    } catch (error) {
+      void message.error(errorText(t, error));
+    }
+  };
+  const confirm = (service: RestartableService): void => {
+    modal.confirm({
+      title: t('restart.sure', { service, node: nodeId.toUpperCase() }),
+      content: t(`restart.effect.${service}`),
+      okText: t('restart.start'),
+      onOk: () => restart(service),
+    });
+  };
+  const items = restartableOf(node).map((service) => ({
+    key: service,
+    label: `${wordOf(t, 'daemonRole', service)} · ${service}`,
+    onClick: () => {
+      confirm(service);
+    },
+  }));
+  return (
+    <Dropdown menu={{ items }} trigger={['click']}>
+      <Button size="small">{t('restart.choose')}</Button>
+    </Dropdown>
+  );
+}
+
+function Addresses({
+  node,
+  picture,
+}: {
+  readonly node: PictureNode;
+  readonly picture: LivePicture;
+}): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const mayMove = hasRole(account, 'operations', 'systemAdministrator');
+  const pair = picture.nodes.filter(({ place }) => place === 'site').length > 1;
+  const held = picture.addresses.filter(({ holder }) => holder === node.nodeId);
+  return (
+    <p>
+      {t('node.holds')}: {held.length === 0 ? t('node.holdsNone') : null}
+      {held.map(({ address, home }) => (
+        <span key={address} className="held">
+          <Tag color={home === node.nodeId ? 'cyan' : 'gold'}>{address}</Tag>
+          {mayMove && pair && node.place === 'site' ? <MoveButton home={home} holder={node.nodeId} /> : null}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+const GB = 1e9;
+/** Of a certificate that does not end (RFC 5280 4.1.2.5), about which nobody has to do anything. */
+const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
+
+function Machine({ node }: { readonly node: PictureNode }): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const { disk, certificates } = node;
+  const dateOf = (wallMs: number): string => timeText(wallMs, settings.zone, true).slice(0, 10);
+  const lines = [
+    ...(disk === null
+      ? []
+      : [t('node.disk', { percent: disk.usedPercent, free: (disk.freeBytes / GB).toFixed(1) })]),
+    ...certificates
+      .filter(({ expiresWallMs }) => expiresWallMs < NO_END_WALL_MS)
+      .map(({ of, expiresWallMs }) => t(`node.certificate.${of}`, { date: dateOf(expiresWallMs) })),
+  ];
+  return lines.length === 0 ? null : <p className="hint">{lines.join(' · ')}</p>;
+}
+
+/** What is compared all the time, and what came of it: for whoever asks at night whether something hangs. */
+function Reconciled({ node }: { readonly node: PictureNode }): ReactNode {
+  const t = useTexts();
+  const sentences = node.reconciled.map(({ what, wrong, repaired, atWallMs }) => {
+    const found = wrong === 0 ? t('reconciled.fine') : t('reconciled.wrong', { count: wrong });
+    const mended = repaired === 0 ? '' : ` (${t('reconciled.repaired', { count: repaired })})`;
+    return `${wordOf(t, 'reconciled', what)}: ${atWallMs === undefined ? t('reconciled.notYet') : found + mended}`;
+  });
+  if (sentences.length === 0) return null;
+  return (
+    <p className="hint">
+      {t('reconciled.title')} · {sentences.join(' · ')}
+    </p>
+  );
+}
+
+function NodeCard({
+  node,
+  picture,
+}: {
+  readonly node: PictureNode;
+  readonly picture: LivePicture;
+}): ReactNode {
+  const t = useTexts();
+  const { settings, account } = useSite();
+  const mayOperate = hasRole(account, 'operations', 'systemAdministrator');
+  const mood = moodOf(node);
+  const title = (
+    <>
+      <span className={`dot dot-${mood}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
+      <span className="node-place">{wordOf(t, 'place', node.place)}</span>
+    </>
+  );
+  return (
+    <Card size="small" title={title} extra={node.address}>
+      {node.state === 'fresh' ? null : (
+        <p className="bad-text">
+          {wordOf(t, 'nodeState', node.state)}
+          {node.seenWallMs === null
+            ? ''
+            : ` · ${t('node.seen', { time: timeText(node.seenWallMs, settings.zone, true) })}`}
+        </p>
+      )}
+      {node.isControlReachable ? (
+        <p>
+          {t('node.calls', { count: node.calls })} · {t('node.opened', { count: node.opened })} ·{' '}
+          {node.backlog === 0
+            ? t('node.noBacklog')
+            : t('node.backlog', { count: node.backlog, age: durationText(node.backlogAgeMs) })}
+        </p>
+      ) : null}
+      {node.islandSinceWallMs === null ? null : <IslandNotice node={node.nodeId} isFenced={node.isFenced} />}
+      <Addresses node={node} picture={picture} />
+      {mayOperate && node.state === 'fresh' ? (
+        <Space className="node-orders">
+          {node.isControlReachable && node.place === 'site' ? <DrainButton node={node} /> : null}
+          <RestartButton node={node} />
+        </Space>
+      ) : null}
+      <Table
+        size="small"
+        rowKey="name"
+        pagination={false}
+        dataSource={[...node.daemons]}
+        columns={[
+          {
+            title: t('daemon.name'),
+            dataIndex: 'name',
+            render: (name: string) => (
+              <>
+                {wordOf(t, 'daemonRole', name)} <div className="hint">{name}</div>
+              </>
+            ),
+          },
+          {
+            title: t('daemon.state'),
+            dataIndex: 'state',
+            render: (state: string) => <Tag color={moodColour(state)}>{wordOf(t, 'daemonState', state)}</Tag>,
+          },
+          {
+            title: t('daemon.detail'),
+            dataIndex: 'detail',
+            render: (detail: string) => daemonDetail(t, detail),
+          },
+        ]}
+      />
+      <Machine node={node} />
+      <Reconciled node={node} />
+      <Loss node={node} picture={picture} />
+    </Card>
+  );
+}
+
+export default function NodesPage(): ReactNode {
+  const t = useTexts();
+  const { picture } = useLive();
+  if (picture === undefined) return <Skeleton active />;
+  return (
+    <>
+      <h1>{t('nav.nodes')}</h1>
+      <ServiceAddresses picture={picture} />
+      <div className="nodes">
+        {picture.nodes.map((node) => (
+          <NodeCard key={node.nodeId} node={node} picture={picture} />
+        ))}
+      </div>
+    </>
+  );
+}

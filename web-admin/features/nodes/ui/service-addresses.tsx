@@ -1,0 +1,91 @@
+/** Who answers on which service address, and what became of the calls when it went from one node to the other. */
+import { Card, Table, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import type { LivePicture, PictureAddress, PictureTakeover } from '../../../site-state/site-snapshot.ts';
+import { timeText } from '../../../ui/clock.ts';
+import { useTexts } from '../../../ui/i18n.tsx';
+import { useSite } from '../../../ui/site-context.ts';
+
+function Owners({ addresses }: { readonly addresses: readonly PictureAddress[] }): ReactNode {
+  const t = useTexts();
+  return (
+    <Table
+      size="small"
+      className="gap-below"
+      rowKey="home"
+      pagination={false}
+      dataSource={[...addresses]}
+      columns={[
+        { title: t('address.address'), dataIndex: 'address' },
+        { title: t('address.home'), dataIndex: 'home', render: (home: string) => home.toUpperCase() },
+        {
+          title: t('address.holder'),
+          dataIndex: 'holder',
+          render: (holder: string | null, { home }) => (
+            <Tag color={holder === null ? 'red' : holder === home ? 'cyan' : 'gold'}>
+              {holder?.toUpperCase() ?? t('address.nobody')}
+            </Tag>
+          ),
+        },
+        {
+          title: t('address.generation'),
+          dataIndex: 'generation',
+          render: (generation: number | null) => generation ?? '–',
+        },
+      ]}
+    />
+  );
+}
+
+function Takeovers({ takeovers }: { readonly takeovers: readonly PictureTakeover[] }): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  return (
+    <Table
+      size="small"
+      scroll={{ x: 'max-content' }}
+      rowKey={({ home, to }) => `${home} ${to}`}
+      pagination={false}
+      dataSource={[...takeovers]}
+      locale={{ emptyText: t('takeover.none') }}
+      columns={[
+        {
+          title: t('takeover.title'),
+          dataIndex: 'atWallMs',
+          render: (atWallMs: number) => timeText(atWallMs, settings.zone, true),
+        },
+        { title: t('address.address'), dataIndex: 'address' },
+        {
+          title: t('takeover.way'),
+          render: (_, { from, to }) => `${from.toUpperCase()} → ${to.toUpperCase()}`,
+        },
+        {
+          title: t('takeover.why'),
+          dataIndex: 'isPlanned',
+          render: (isPlanned: boolean) => t(isPlanned ? 'takeover.planned' : 'takeover.unplanned'),
+        },
+        { title: t('takeover.kept'), dataIndex: 'kept' },
+        {
+          title: t('takeover.lost'),
+          dataIndex: 'lost',
+          render: (lost: number) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>),
+        },
+        {
+          title: t('takeover.took'),
+          dataIndex: 'tookMs',
+          render: (tookMs: number) => `${(tookMs / 1000).toFixed(1)} s`,
+        },
+      ]}
+    />
+  );
+}
+
+export function ServiceAddresses({ picture }: { readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  return (
+    <Card size="small" title={t('address.title')} className="gap-below">
+      <Owners addresses={picture.addresses} />
+      <Takeovers takeovers={picture.takeovers} />
+    </Card>
+  );
+}

@@ -1,0 +1,56 @@
+/** The site as it is now. */
+import { ExpandOutlined } from '@ant-design/icons';
+import { Button, Card, Skeleton, Tooltip } from 'antd';
+import type { ReactNode } from 'react';
+import { useNow } from '../../../ui/clock.ts';
+import { useTexts } from '../../../ui/i18n.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { goTo } from '../../../ui/route.ts';
+import { Flow } from './flow.tsx';
+import { Alarms, Capacity, EmergencyLight, Figures, QueueCard } from './overview-parts.tsx';
+import { SitePicture } from './site-topology.tsx';
+
+export function OverviewPage(): ReactNode {
+  const t = useTexts();
+  const { picture } = useLive();
+  const nowMs = useNow();
+  if (picture === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('overview.title')}</h1>
+        <Tooltip title={t('overview.wallHelp')}>
+          <Button
+            icon={<ExpandOutlined />}
+            onClick={() => {
+              goTo('wall');
+            }}
+          >
+            {t('overview.wall')}
+          </Button>
+        </Tooltip>
+      </div>
+      <div className="overview-grid">
+        <div className="overview-left">
+          <EmergencyLight picture={picture} nowMs={nowMs} />
+          <Figures picture={picture} />
+          <section aria-label={t('overview.queues')}>
+            <ul className="queues">
+              {picture.queues.map((queue) => (
+                <QueueCard key={queue.departmentId} queue={queue} nowMs={nowMs} />
+              ))}
+            </ul>
+          </section>
+          <Card size="small" title={t('flow.title')}>
+            <Flow />
+          </Card>
+        </div>
+        <div className="overview-right">
+          <Alarms picture={picture} />
+          <SitePicture picture={picture} />
+          <Capacity picture={picture} />
+        </div>
+      </div>
+    </>
+  );
+}

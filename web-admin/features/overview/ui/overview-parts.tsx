@@ -1,0 +1,208 @@
+/** What the overview and the wall board are made of. */
+import { Alert, Card, Progress, Statistic } from 'antd';
+import type { ReactNode } from 'react';
+import { decideLight } from '../../../site-state/model/decide-light.ts';
+import type { Alarm, LivePicture, PictureQueue } from '../../../site-state/site-snapshot.ts';
+import { durationText, useNow } from '../../../ui/clock.ts';
+import { hasWord, useSpoken, useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { departmentName, useSite } from '../../../ui/site-context.ts';
+
+/** Beyond it the number of seconds is shown as what it is: too long. */
+const WAIT_WARN_MS = 60_000;
+const WAIT_BAD_MS = 180_000;
+
+function waitMood(waitedMs: number, hasEmergency: boolean): string {
+  if (hasEmergency || waitedMs > WAIT_BAD_MS) return 'bad';
+  return waitedMs > WAIT_WARN_MS ? 'warn' : 'good';
+}
+
+const NODE_PARAMS = new Set(['node', 'home', 'holder', 'from', 'to']);
+
+interface AlarmText {
+  readonly title: string;
+  /** What to do about it. */
+  readonly next: string;
+  /** Empty when nobody knows since when it is so. */
+  readonly since: string;
+}
+
+function useAlarmText(): (alarm: Alarm) => AlarmText {
+  const { t, language } = useSpoken();
+  const { directory } = useSite();
+  const nowMs = useNow();
+  const textOf = (name: string, value: string): string => {
+    if (NODE_PARAMS.has(name)) return value.toUpperCase();
+    if (name === 'department') return departmentName(directory, value, language);
+    return name === 'of' ? wordOf(t, 'certificateOf', value) : value;
+  };
+  return ({ code, params, sinceWallMs }) => {
+    const shown = Object.fromEntries(
+      Object.entries(params).map(([name, value]) => [name, textOf(name, value)]),
+    );
+    const since =
+      sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
+    return hasWord('alarm', code)
+      ? { title: t(`alarm.${code}`, shown), next: t(`alarm.${code}.next`, shown), since }
+      : { title: t('alarm.unknown', { code }), next: t('alarm.unknown.next'), since };
+  };
+}
+
+/** Read out with the alarm, and not anew each second. */
+function Since({ text }: { readonly text: string }): ReactNode {
+  return text === '' ? null : (
+    <span className="alarm-since" aria-live="off">
+      {text}
+    </span>
+  );
+}
+
+export function Alarms({ picture }: { readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  const textOf = useAlarmText();
+  return (
+    <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
+      {decideLight(picture).mood === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
+      {picture.alarms.map((alarm) => {
+        const { title, next, since } = textOf(alarm);
+        return (
+          <Alert
+            key={alarm.alarmId}
+            showIcon
+            type={alarm.severity === 'critical' ? 'error' : 'warning'}
+            title={
+              <>
+                <span>{title}</span> <Since text={since} />
+              </>
+            }
+            description={next}
+          />
+        );
+      })}
+    </section>
+  );
+}
+
+/** More cannot be read from across the room; the number of the others is. */
+const WALL_ALARMS_MAX = 3;
+
+/** A line for each of the worst: what to do about them stands at a desk. */
+export function WallAlarms({ picture }: { readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  const textOf = useAlarmText();
+  const { alarms } = picture;
+  const more = alarms.length - WALL_ALARMS_MAX;
+  return (
+    <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
+      {decideLight(picture).mood === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
+      {alarms.slice(0, WALL_ALARMS_MAX).map((alarm) => {
+        const { title, since } = textOf(alarm);
+        return (
+          <p key={alarm.alarmId} className={`wall-alarm wall-alarm-${alarm.severity}`}>
+            <span className="wall-alarm-text">{title}</span> <Since text={since} />
+          </p>
+        );
+      })}
+      {more > 0 ? <p className="bad-text">{t('overview.moreAlarms', { count: more })}</p> : null}
+    </section>
+  );
+}
+
+export function QueueCard({
+  queue,
+  nowMs,
+}: {
+  readonly queue: PictureQueue;
+  readonly nowMs: number;
+}): ReactNode {
+  const { t, language } = useSpoken();
+  const { directory } = useSite();
+  const waitedMs = queue.oldestWallMs === null ? 0 : nowMs - queue.oldestWallMs;
+  const mood = queue.waiting === 0 ? 'calm' : waitMood(waitedMs, queue.emergencies > 0);
+  return (
+    <li className={`queue queue-${mood}`}>
+      <h3>{departmentName(directory, queue.departmentId, language)}</h3>
+      <div className="queue-figures">
+        <span className="queue-waiting">{queue.waiting}</span>
+        <span className="queue-clock">
+          {queue.waiting === 0 ? t('queue.nobody') : durationText(waitedMs)}
+        </span>
+      </div>
+      <div className="queue-seats">
+        {t('queue.seats', { ready: queue.seatsReady, talking: queue.seatsTalking, in: queue.seatsIn })}
+        {queue.callbacks === 0 ? null : ` · ${t('queue.callbacks', { count: queue.callbacks })}`}
+      </div>
+      {queue.seatsIn === 0 && queue.waiting > 0 ? (
+        <div className="queue-empty">{t('queue.noSeat')}</div>
+      ) : null}
+    </li>
+  );
+}
+
+export function EmergencyLight({
+  picture,
+  nowMs,
+}: {
+  readonly picture: LivePicture;
+  readonly nowMs: number;
+}): ReactNode {
+  const t = useTexts();
+  const { waiting, talking, oldestWallMs } = picture.emergencies;
+  return (
+    <section
+      className={`emergency ${waiting > 0 ? 'emergency-waits' : talking > 0 ? 'emergency-talks' : ''}`}
+    >
+      <span className="emergency-lamp" aria-hidden="true" />
+      <div>
+        <h2>{t('emergency.title')}</h2>
+        <p>
+          {waiting > 0
+            ? t('emergency.waiting', {
+                count: waiting,
+                time: durationText(nowMs - (oldestWallMs ?? nowMs)),
+              })
+            : talking > 0
+              ? t('emergency.talking', { count: talking })
+              : t('emergency.none')}
+        </p>
+      </div>
+    </section>
+  );
+}
+
+export function Capacity({ picture }: { readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  const { aloneCalls, nowCalls, bound } = picture.capacity;
+  const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
+  return (
+    <Card size="small" title={t('capacity.title')}>
+      <p className="capacity-text">{t('capacity.text', { alone: aloneCalls, now: nowCalls })}</p>
+      <Progress
+        percent={percent}
+        status={percent > 80 ? 'exception' : 'normal'}
+        aria-label={t('capacity.title')}
+      />
+      <p className="hint">{wordOf(t, 'capacity.bound', bound)}</p>
+    </Card>
+  );
+}
+
+export function Figures({ picture }: { readonly picture: LivePicture }): ReactNode {
+  const t = useTexts();
+  const waiting = picture.queues.reduce((sum, queue) => sum + queue.waiting, 0);
+  const isIn = picture.seats.filter(({ callTakerId }) => callTakerId !== null);
+  const ready = isIn.filter(({ state, isReachable }) => state === 'ready' && isReachable).length;
+  const figures = [
+    [t('figure.calls'), picture.nodes.reduce((sum, { calls }) => sum + calls, 0)],
+    [t('figure.waiting'), waiting],
+    [t('figure.ready'), `${String(ready)} / ${String(isIn.length)}`],
+  ] as const;
+  return (
+    <div className="figures">
+      {figures.map(([title, value]) => (
+        <Card size="small" key={title}>
+          <Statistic title={title} value={value} />
+        </Card>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,154 @@
+/**
+ * The site on the wall: all of it at once, whatever the screen. It is drawn on a stage of one size, which is made as large
+ * as the screen allows, so that nobody has to scroll what hangs above his head. Escape leads back, unless whoever is logged
+ * in is a wall board: it has no other page.
+ */
+import { LogoutOutlined, ShrinkOutlined } from '@ant-design/icons';
+import { Button, Popconfirm } from 'antd';
+import { useEffect, useState, type ReactNode } from 'react';
+import { isWallBoard } from '../../../auth/model/roles.ts';
+import { decideWallQueues } from '../../../site-state/model/decide-wall-queues.ts';
+import type { LivePicture, PictureQueue } from '../../../site-state/site-snapshot.ts';
+import { timeText, useNow, useTimeOfDay } from '../../../ui/clock.ts';
+import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { LinkStrip } from '../../../ui/link-strip.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { goTo } from '../../../ui/route.ts';
+import { useSite } from '../../../ui/site-context.ts';
+import { StillPicture } from '../../../ui/stale-overlay.tsx';
+import { useLogOut } from '../../login/ui/use-log-out.ts';
+import { Flow } from './flow.tsx';
+import { Capacity, EmergencyLight, Figures, QueueCard, WallAlarms } from './overview-parts.tsx';
+import { SitePicture } from './site-topology.tsx';
+
+const STAGE = { width: 1600, height: 900 };
+
+function scale(): number {
+  return Math.min(window.innerWidth / STAGE.width, window.innerHeight / STAGE.height);
+}
+
+function useScale(): number {
+  const [value, setValue] = useState(scale);
+  useEffect(() => {
+    const change = (): void => {
+      setValue(scale());
+    };
+    window.addEventListener('resize', change);
+    return () => {
+      window.removeEventListener('resize', change);
+    };
+  }, []);
+  return value;
+}
+
+function leave(): void {
+  goTo('overview');
+}
+
+function useEscape(): void {
+  useEffect(() => {
+    const press = ({ key }: KeyboardEvent): void => {
+      if (key === 'Escape') leave();
+    };
+    window.addEventListener('keydown', press);
+    return () => {
+      window.removeEventListener('keydown', press);
+    };
+  }, []);
+}
+
+function LeaveButton(): ReactNode {
+  const t = useTexts();
+  useEscape();
+  return (
+    <Button type="text" aria-label={t('overview.leaveWall')} icon={<ShrinkOutlined />} onClick={leave} />
+  );
+}
+
+/** Whoever brushes the screen with a sleeve has not logged it out. */
+function LogOutButton(): ReactNode {
+  const t = useTexts();
+  const logOut = useLogOut();
+  return (
+    <Popconfirm title={t('overview.wallLogOutSure')} onConfirm={logOut}>
+      <Button type="text" aria-label={t('head.logout')} icon={<LogoutOutlined />} />
+    </Popconfirm>
+  );
+}
+
+function Head(): ReactNode {
+  const { t, language } = useSpoken();
+  const { account, settings, directory } = useSite();
+  const nowMs = useTimeOfDay();
+  const [date = '', time = ''] = timeText(nowMs, settings.zone, true).split(' ');
+  return (
+    <header className="wall-head">
+      <h1>
+        <span className="brand-mark" aria-hidden="true" />{' '}
+        {directory.hospital?.[language] ?? t('overview.title')}
+      </h1>
+      <LinkStrip />
+      <span className="wall-date">{date}</span>
+      <time className="wall-time">{time}</time>
+      {isWallBoard(account.roles) ? <LogOutButton /> : <LeaveButton />}
+    </header>
+  );
+}
+
+function WallQueues({
+  queues,
+  nowMs,
+}: {
+  readonly queues: readonly PictureQueue[];
+  readonly nowMs: number;
+}): ReactNode {
+  const t = useTexts();
+  const { shown, others } = decideWallQueues(queues);
+  return (
+    <ul className="queues" aria-label={t('overview.queues')}>
+      {shown.map((queue) => (
+        <QueueCard key={queue.departmentId} queue={queue} nowMs={nowMs} />
+      ))}
+      {others.count === 0 ? null : (
+        <li className="queue">
+          <h3>{t(others.waiting === 0 ? 'overview.moreQueuesCalm' : 'overview.moreQueues', others)}</h3>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function Board({ picture, zoom }: { readonly picture: LivePicture; readonly zoom: number }): ReactNode {
+  const nowMs = useNow();
+  return (
+    <div className="wall-board">
+      <div className="wall-left">
+        <EmergencyLight picture={picture} nowMs={nowMs} />
+        <Figures picture={picture} />
+        <WallQueues queues={picture.queues} nowMs={nowMs} />
+        <div className="wall-flow">
+          <div className="wall-chart">
+            <Flow zoom={zoom} />
+          </div>
+          <Capacity picture={picture} />
+        </div>
+      </div>
+      <div className="wall-right">
+        <WallAlarms picture={picture} />
+        <SitePicture picture={picture} />
+      </div>
+    </div>
+  );
+}
+
+/** The head is never dimmed: it says whether the rest is so now. */
+export function WallPage(): ReactNode {
+  const { picture } = useLive();
+  const zoom = useScale();
+  return (
+    <div className="wall-stage" style={{ zoom }}>
+      <Head />
+      <StillPicture>{picture === undefined ? null : <Board picture={picture} zoom={zoom} />}</StillPicture>
+    </div>
+  );
+}

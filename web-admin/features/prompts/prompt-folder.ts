@@ -1,0 +1,42 @@
+/** The prompts that are part of the product, as files of this node. */
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { allPrompts } from '../../../ops/prompts/prompt-catalogue.js';
+import { wavLengthMs } from '../../../ops/prompts/wav.js';
+import type { PromptInfo, PromptName } from './prompt-port.js';
+
+const TEXTS = allPrompts();
+/** Sentences before numbers. */
+const ORDER = Object.keys(TEXTS);
+
+export class PromptFolder {
+  readonly #folder: string;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  async list(): Promise<readonly PromptInfo[]> {
+    const entries = await readdir(this.#folder, { withFileTypes: true }).catch(() => []);
+    const languages = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+    const lists = await Promise.all(languages.map((language) => this.#listOf(language)));
+    return lists.flat();
+  }
+
+  async find({ language, name }: PromptName): Promise<Buffer | undefined> {
+    return readFile(`${this.#folder}/${language}/${name}.wav`).catch(() => undefined);
+  }
+
+  async #listOf(language: string): Promise<readonly PromptInfo[]> {
+    const names = (await readdir(`${this.#folder}/${language}`))
+      .filter((file) => file.endsWith('.wav'))
+      .map((file) => file.replace(/\.wav$/, ''))
+      .sort((a, b) => ORDER.indexOf(a) - ORDER.indexOf(b));
+    return Promise.all(
+      names.map(async (name) => {
+        const { size: bytes } = await stat(`${this.#folder}/${language}/${name}.wav`);
+        const text = TEXTS[name]?.[language === 'en' ? 'en' : 'zh'] ?? '';
+        return { language, name, text, bytes, ms: wavLengthMs(bytes), recording: null };
+      }),
+    );
+  }
+}

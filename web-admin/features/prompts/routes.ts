@@ -1,0 +1,31 @@
+/** What callers hear. */
+import { panelErrors } from '../../errors.js';
+import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+
+export function addPromptRoutes(book: RouteBook, { prompts, identity }: RouteParts): void {
+  book.add('GET /api/prompts', async () => [...(await prompts.list())]);
+  book.add('GET /api/prompts/:language/:name', async ({ params, reply }) => {
+    const wav = await prompts.find(params);
+    if (wav === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'prompt', id: params.name });
+    return reply.type('audio/wav').send(wav);
+  });
+  book.add('POST /api/prompts/:language/:name', async ({ params, body, session }) => {
+    // JSON is understood everywhere, and no sound.
+    if (!Buffer.isBuffer(body)) throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is no audio/wav' });
+    const { accountId, name } = session.account;
+    await prompts.replace(params, body, name);
+    identity.audit(accountId, 'promptReplaced', `${params.language}/${params.name}`, 'done', {});
+    return { done: true };
+  });
+  book.add('DELETE /api/prompts/:language/:name', async ({ params, session }) => {
+    const { accountId, name } = session.account;
+    await prompts.reset(params, name);
+    identity.audit(accountId, 'promptReset', `${params.language}/${params.name}`, 'done', {});
+    return { done: true };
+  });
+  book.add('GET /api/peer/recordings/:sha256', async ({ params: { sha256 } }) => {
+    const wav = await prompts.findRecording(sha256);
+    if (wav === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'recording', id: sha256 });
+    return { base64: wav.toString('base64') };
+  });
+}

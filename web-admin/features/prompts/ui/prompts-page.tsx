@@ -1,0 +1,208 @@
+/** What callers hear: to listen to, and to replace by the voice of the house. */
+import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
+import { App, Button, Popconfirm, Segmented, Table, Tag, Upload } from 'antd';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
+import type { PromptView } from '../api.ts';
+import { RUNS_SITE } from '../../../auth/model/roles.ts';
+import { ask, urlOf, type ApiError } from '../../../ui/api.ts';
+import { durationText, timeText } from '../../../ui/clock.ts';
+import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useLive } from '../../../ui/live.ts';
+import { ErrorNotice, Shown } from '../../../ui/notice.tsx';
+import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { toApiError, useAsked } from '../../../ui/use-query.ts';
+import { SoundError, toTelephoneSound } from './telephone-sound.ts';
+
+const keyOf = ({ language, name }: PromptView): string => `${language}/${name}`;
+
+/** One is heard at a time. */
+function usePlayer(): readonly [playing: string, play: (prompt: PromptView) => void] {
+  const [playing, setPlaying] = useState('');
+  const sound = useRef<HTMLAudioElement | undefined>(undefined);
+  const stop = useCallback(() => {
+    sound.current?.pause();
+    setPlaying('');
+  }, []);
+  useEffect(() => stop, [stop]);
+  const play = (prompt: PromptView): void => {
+    stop();
+    if (playing === keyOf(prompt)) return;
+    const { language, name } = prompt;
+    const next = new Audio(urlOf('/api/prompts/:language/:name', { params: { language, name } }));
+    next.addEventListener('ended', stop);
+    sound.current = next;
+    setPlaying(keyOf(prompt));
+    next.play().catch(stop);
+  };
+  return [playing, play];
+}
+
+interface ChangeProps {
+  readonly prompt: PromptView;
+  readonly again: () => void;
+  readonly fail: (error: ApiError | undefined) => void;
+}
+
+/** A file that cannot be used changes nothing: what was heard before is heard on. */
+function Change({ prompt, again, fail }: ChangeProps): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const { language, name } = prompt;
+  const params = { language, name };
+  const run = (work: () => Promise<unknown>, done: string): void => {
+    setBusy(true);
+    fail(undefined);
+    work()
+      .then(
+        () => {
+          void message.success(done);
+          again();
+        },
+        (error: unknown) => {
+          if (error instanceof SoundError) void message.error(t(`prompt.${error.problem}`), 8);
+          else fail(toApiError(error));
+        },
+      )
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  const replace = async (file: Blob): Promise<unknown> =>
+    ask('POST /api/prompts/:language/:name', { params, body: await toTelephoneSound(file) });
+  return (
+    <span className="row-acts">
+      <Upload
+        accept="audio/*"
+        showUploadList={false}
+        beforeUpload={(file) => {
+          run(() => replace(file), t('prompt.replaced'));
+          return false;
+        }}
+      >
+        <Button size="small" loading={isBusy} aria-label={`${t('prompt.replace')} ${name}`}>
+          {t('prompt.replace')}
+        </Button>
+      </Upload>
+      {prompt.recording === null ? null : (
+        <Popconfirm
+          title={t('prompt.resetSure')}
+          onConfirm={() => {
+            run(() => ask('DELETE /api/prompts/:language/:name', { params }), t('prompt.resetDone'));
+          }}
+        >
+          <Button size="small" disabled={isBusy}>
+            {t('prompt.reset')}
+          </Button>
+        </Popconfirm>
+      )}
+    </span>
+  );
+}
+
+function Heard({ prompt }: { readonly prompt: PromptView }): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const { picture } = useLive();
+  const { recording } = prompt;
+  const missing = (picture?.nodes ?? []).filter(({ promptsAwaited }) =>
+    promptsAwaited.includes(keyOf(prompt)),
+  );
+  if (recording === null) return <span className="hint">{t('prompt.builtIn')}</span>;
+  return (
+    <>
+      <Tag color="cyan">{t('prompt.recording')}</Tag>
+      <span className="hint">
+        {recording.by} · {timeText(recording.wallMs, settings.zone, true)}
+      </span>
+      {missing.map(({ nodeId }) => (
+        <Tag key={nodeId} color="gold">
+          {t('prompt.awaited', { node: nodeId.toUpperCase() })}
+        </Tag>
+      ))}
+    </>
+  );
+}
+
+export default function PromptsPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const read = useCallback(() => ask('GET /api/prompts'), []);
+  const [asked, again] = useAsked(read);
+  const [language, setLanguage] = useState('zh-CN');
+  const [error, setError] = useState<ApiError>();
+  const [playing, play] = usePlayer();
+  const mayChange = hasRole(account, ...RUNS_SITE);
+  return (
+    <>
+      <h1>{t('nav.prompts')}</h1>
+      <p className="hint">{t('prompt.help')}</p>
+      {error === undefined ? null : <ErrorNotice error={error} />}
+      <Shown
+        asked={asked}
+        again={again}
+        isEmpty={(prompts) => prompts.length === 0}
+        emptyText={t('prompt.none')}
+      >
+        {(prompts) => (
+          <>
+            <Segmented
+              className="gap-below"
+              aria-label={t('prompt.language')}
+              value={language}
+              onChange={setLanguage}
+              options={[...new Set(prompts.map((one) => one.language))]
+                .sort((a, b) => b.localeCompare(a))
+                .map((value) => ({ value, label: wordOf(t, 'promptLanguage', value) }))}
+            />
+            <Table<PromptView>
+              size="small"
+              rowKey={keyOf}
+              dataSource={prompts.filter((one) => one.language === language)}
+              pagination={{ pageSize: 25, hideOnSinglePage: true, showSizeChanger: false }}
+              columns={[
+                {
+                  title: t('prompt.listen'),
+                  key: 'listen',
+                  width: 60,
+                  render: (_, prompt) => (
+                    <Button
+                      type="text"
+                      aria-label={`${t('prompt.listen')} ${prompt.name}`}
+                      icon={playing === keyOf(prompt) ? <PauseOutlined /> : <CaretRightOutlined />}
+                      onClick={() => {
+                        play(prompt);
+                      }}
+                    />
+                  ),
+                },
+                {
+                  title: t('prompt.text'),
+                  key: 'text',
+                  render: (_, { name, text }) => (
+                    <>
+                      {text === '' ? t('prompt.music') : text} <span className="hint">{name}</span>
+                    </>
+                  ),
+                },
+                { title: t('prompt.length'), dataIndex: 'ms', render: (ms: number) => durationText(ms) },
+                { title: t('prompt.heard'), key: 'heard', render: (_, prompt) => <Heard prompt={prompt} /> },
+                ...(mayChange
+                  ? [
+                      {
+                        title: '',
+                        key: 'change',
+                        render: (_: unknown, prompt: PromptView) => (
+                          <Change prompt={prompt} again={again} fail={setError} />
+                        ),
+                      },
+                    ]
+                  : []),
+              ]}
+            />
+          </>
+        )}
+      </Shown>
+    </>
+  );
+}

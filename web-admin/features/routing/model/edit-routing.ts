@@ -1,0 +1,154 @@
+/** What somebody changes in a routing document at the panel, row by row, before he proposes it. Pure. */
+import type { Routing } from '../../../../firmware-config/schema/routing.js';
+import { partsOf } from '../../../http/model/field-path.js';
+
+export const SECTIONS = ['departments', 'numbers', 'callers', 'keys', 'words', 'outbound'] as const;
+export type Section = (typeof SECTIONS)[number];
+export type Row<S extends Section = Section> = Routing[S][number];
+export type Times = readonly { readonly from: string; readonly to: string }[];
+
+/** What is wrong with a field, as the server says it: `numbers[3].departmentId`. */
+export interface FieldProblem {
+  readonly path: string;
+  readonly fix: string;
+}
+
+export interface RowProblem {
+  readonly at: number;
+  /** Of the field in its row: `['action', 'departmentId']`. */
+  readonly name: readonly (string | number)[];
+  readonly fix: string;
+}
+
+const ID_PREFIXES: Readonly<Record<Section, string>> = {
+  departments: 'department',
+  numbers: 'number',
+  callers: 'caller',
+  keys: 'key',
+  words: 'words',
+  outbound: 'outbound',
+};
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const TARGET = { priority: 0, skills: [] };
+/** What the schema fills in, and what a table cannot do without. */
+const DEFAULTS: Readonly<Record<Section, Fields>> = {
+  departments: { names: { zh: '', en: '' } },
+  numbers: { ...TARGET, number: '', isEmergency: false },
+  callers: { number: '', priority: 0 },
+  keys: { key: '', action: {} },
+  words: { words: [], action: {}, confidenceMin: 0.5 },
+  outbound: { number: '', trunkIds: [] },
+};
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** A field that was cleared is one that is not given. */
+function given(fields: Fields): Fields {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([, value]) => value !== null && value !== undefined),
+  );
+}
+
+/** Of a rule as a form or a person gives it. What it does keeps only the fields that belong to it. */
+export function completeRow(section: Section, row: Fields): Fields {
+  const whole: Fields = { id: '', ...DEFAULTS[section], ...given(row) };
+  const { action, hours } = whole;
+  if (isFields(hours)) return { ...whole, hours: { weekly: [], exceptions: [], ...given(hours) } };
+  if (!isFields(action)) return whole;
+  const isTarget = action['kind'] === 'department';
+  return { ...whole, action: isTarget ? { ...TARGET, ...given(action) } : { kind: action['kind'] } };
+}
+
+/** @returns undefined for what is no routing document; whether one is right is the server's to say */
+export function readRouting(document: unknown): Routing | undefined {
+  if (!isFields(document)) return undefined;
+  const lists = SECTIONS.map((section) => [section, document[section] ?? []] as const);
+  if (!lists.every(([, rows]) => Array.isArray(rows) && rows.every(isFields))) return undefined;
+  const completed = lists.map(([section, rows]) => [
+    section,
+    (rows as readonly Fields[]).map((row) => completeRow(section, row)),
+  ]);
+  return { ...document, ...Object.fromEntries(completed) } as Routing;
+}
+
+/** Of a rule that nobody has named yet. */
+export function nextId(routing: Routing, section: Section): string {
+  const taken = new Set(routing[section].map(({ id }) => id));
+  const idOf = (number: number): string => `${ID_PREFIXES[section]}-${String(number)}`;
+  let number = 1;
+  while (taken.has(idOf(number))) number += 1;
+  return idOf(number);
+}
+
+/** @param at its place; undefined: behind the others */
+export function putRow(routing: Routing, section: Section, at: number | undefined, row: object): Routing {
+  const rows: readonly object[] = routing[section];
+  const next = at === undefined ? [...rows, row] : rows.with(at, row);
+  return { ...routing, [section]: next };
+}
+
+export function removeRow(routing: Routing, section: Section, at: number): Routing {
+  return { ...routing, [section]: (routing[section] as readonly object[]).toSpliced(at, 1) };
+}
+
+export function findRowProblems(problems: readonly FieldProblem[], section: Section): readonly RowProblem[] {
+  return problems.flatMap(({ path, fix }) => {
+    const [list, at, ...name] = partsOf(path);
+    return list === section && typeof at === 'number' ? [{ at, name, fix }] : [];
+  });
+}
+
+/** Once a rule was changed, or removed so that those behind it have moved up: what is wrong with the others still is. */
+export function problemsAfter(
+  problems: readonly FieldProblem[],
+  section: Section,
+  changed: { readonly at: number; readonly isGone: boolean },
+): readonly FieldProblem[] {
+  return problems.flatMap((problem) => {
+    const [list, at] = partsOf(problem.path);
+    if (list !== section || typeof at !== 'number' || at < changed.at) return [problem];
+    if (at === changed.at) return [];
+    if (!changed.isGone) return [problem];
+    const path = problem.path.replace(/\[\d+\]/, `[${String(at - 1)}]`);
+    return [{ ...problem, path }];
+  });
+}
+
+/** The SIP engines know the emergency numbers from the files of their nodes, for when no call control answers. */
+export function changesEmergencyNumbers(before: Routing, after: Routing): boolean {
+  const [one, other] = [before, after].map(({ numbers }) =>
+    numbers
+      .flatMap(({ number, isEmergency }) => (isEmergency ? [number] : []))
+      .sort()
+      .join(),
+  );
+  return one !== other;
+}
+
+const TIMES = /^(([01]\d|2[0-3]):[0-5]\d)-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
+
+/** `08:00-12:00, 14:00-17:30`; nothing: closed. @returns undefined for what is none, or ends before it begins */
+export function readTimes(text: string): Times | undefined {
+  const parts = text
+    .split(/[,，、]/)
+    .map((part) =>
+      part
+        .replaceAll(/\s/g, '')
+        .replaceAll('：', ':')
+        .replace(/[–—~至]/, '-'),
+    )
+    .filter((part) => part !== '');
+  const times = parts.map((part) => {
+    const [, from = '', , to = ''] = TIMES.exec(part) ?? [];
+    return { from, to };
+  });
+  return times.every(({ from, to }) => from !== '' && from < to) ? times : undefined;
+}
+
+export function timesText(times: Times): string {
+  return times.map(({ from, to }) => `${from}-${to}`).join(', ');
+}

@@ -1,0 +1,284 @@
+/** One rule in a window. What is saved here is in the draft; the server checks it when the draft is proposed. */
+import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
+import { useEffect, type ReactNode } from 'react';
+import type { Routing } from '../../../../firmware-config/schema/routing.ts';
+import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
+import { FormFrame } from '../../../ui/form-frame.tsx';
+import { fixText, useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { useSite } from '../../../ui/site-context.ts';
+import type { TextKey } from '../../../ui/texts-zh.ts';
+import { DepartmentFields, placeOf, readDepartment, showDepartment } from './department-form.tsx';
+
+/** As the schema wants it (firmware-config/schema/routing.ts), so that most mistakes are said while one types. */
+const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;
+const ID = /^[a-z][a-z0-9-]{0,31}$/;
+
+type Values = Readonly<Record<string, unknown>>;
+
+function DepartmentSelect(props: {
+  readonly name: string | readonly string[];
+  readonly label: TextKey;
+  readonly routing: Routing;
+  readonly isNeeded?: boolean;
+  /** What it means to choose none. */
+  readonly none?: TextKey;
+}): ReactNode {
+  const { name, label, routing, isNeeded = false, none = 'rule.everywhere' } = props;
+  const { t, language } = useSpoken();
+  return (
+    <Form.Item
+      name={typeof name === 'string' ? name : [...name]}
+      label={t(label)}
+      rules={[{ required: isNeeded, message: t('login.needed') }]}
+    >
+      <Select
+        allowClear={!isNeeded}
+        {...(isNeeded ? {} : { placeholder: t(none) })}
+        options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+      />
+    </Form.Item>
+  );
+}
+
+function NumberField({ label, taken }: { readonly label: TextKey; readonly taken: ReadonlySet<string> }) {
+  const t = useTexts();
+  return (
+    <Form.Item
+      name="number"
+      label={t(label)}
+      extra={t('rule.numberHelp')}
+      rules={[
+        { required: true, pattern: NUMBER, message: t('rule.numberHelp') },
+        {
+          validator: (_, value: string) =>
+            taken.has(value) ? Promise.reject(new Error(t('rule.numberTaken'))) : Promise.resolve(),
+        },
+      ]}
+    >
+      <Input maxLength={17} autoComplete="off" />
+    </Form.Item>
+  );
+}
+
+function PriorityField(props: { readonly name?: readonly string[]; readonly help?: TextKey }): ReactNode {
+  const { name = ['priority'], help = 'rule.priorityHelp' } = props;
+  const t = useTexts();
+  return (
+    <Form.Item name={[...name]} label={t('rule.priority')} extra={t(help)}>
+      <InputNumber min={0} max={9} precision={0} />
+    </Form.Item>
+  );
+}
+
+function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] }): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const skills = new Set([...directory.seats, ...directory.callTakers].flatMap((one) => one.skills));
+  return (
+    <Form.Item name={[...name]} label={t('people.skills')} extra={t('people.skillsHelp')}>
+      <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
+    </Form.Item>
+  );
+}
+
+function ActionFields({ routing }: { readonly routing: Routing }): ReactNode {
+  const t = useTexts();
+  const kinds = [
+    ['emergency', 'rule.emergency'],
+    ['callback', 'rule.callback'],
+    ['department', 'rule.toDepartment'],
+  ] as const;
+  return (
+    <>
+      <Form.Item
+        name={['action', 'kind']}
+        label={t('rule.action')}
+        rules={[{ required: true, message: t('login.needed') }]}
+      >
+        <Select options={kinds.map(([value, text]) => ({ value, label: t(text) }))} />
+      </Form.Item>
+      <Form.Item noStyle dependencies={[['action', 'kind']]}>
+        {({ getFieldValue }) =>
+          getFieldValue(['action', 'kind']) === 'department' ? (
+            <>
+              <DepartmentSelect
+                name={['action', 'departmentId']}
+                label="rule.department"
+                routing={routing}
+                isNeeded
+              />
+              <PriorityField name={['action', 'priority']} />
+              <SkillsField name={['action', 'skills']} />
+            </>
+          ) : null
+        }
+      </Form.Item>
+    </>
+  );
+}
+
+function WordFields({ routing }: { readonly routing: Routing }): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <Form.Item
+        name="words"
+        label={t('rule.words')}
+        extra={t('rule.wordsHelp')}
+        rules={[{ required: true, message: t('login.needed') }]}
+      >
+        <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', '，', '、']} />
+      </Form.Item>
+      <ActionFields routing={routing} />
+      <Form.Item name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
+        <InputNumber min={0} max={1} step={0.1} />
+      </Form.Item>
+    </>
+  );
+}
+
+function Fields(props: {
+  readonly section: Section;
+  readonly routing: Routing;
+  readonly taken: ReadonlySet<string>;
+}): ReactNode {
+  const { section, routing, taken } = props;
+  const t = useTexts();
+  const { directory } = useSite();
+  switch (section) {
+    case 'departments':
+      return <DepartmentFields routing={routing} />;
+    case 'numbers':
+      return (
+        <>
+          <NumberField label="rule.dialled" taken={taken} />
+          <DepartmentSelect name="departmentId" label="rule.department" routing={routing} isNeeded />
+          <Form.Item name="isEmergency" label={t('rule.emergency')} valuePropName="checked">
+            <Switch />
+          </Form.Item>
+          <PriorityField />
+          <SkillsField />
+        </>
+      );
+    case 'callers':
+      return (
+        <>
+          <NumberField label="rule.caller" taken={taken} />
+          <PriorityField help="rule.callerPriorityHelp" />
+          <DepartmentSelect
+            name="departmentId"
+            label="rule.department"
+            routing={routing}
+            none="rule.asDialled"
+          />
+        </>
+      );
+    case 'keys':
+      return (
+        <>
+          <Form.Item
+            name="key"
+            label={t('rule.key')}
+            rules={[{ required: true, pattern: /^[0-9*#]$/, message: t('rule.keyHelp') }]}
+          >
+            <Input maxLength={1} className="input-short" autoComplete="off" />
+          </Form.Item>
+          <DepartmentSelect name="departmentId" label="rule.waitsFor" routing={routing} />
+          <ActionFields routing={routing} />
+        </>
+      );
+    case 'words':
+      return <WordFields routing={routing} />;
+    case 'outbound':
+      return (
+        <>
+          <NumberField label="rule.outside" taken={taken} />
+          <Form.Item name="trunkIds" label={t('rule.trunks')} extra={t('rule.trunksHelp')}>
+            <Select
+              mode="multiple"
+              placeholder={t('rule.forbidden')}
+              options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
+            />
+          </Form.Item>
+        </>
+      );
+  }
+}
+
+const NEW_ROWS: Readonly<Record<Section, Values>> = {
+  departments: {},
+  numbers: { priority: 0, skills: [], isEmergency: false },
+  callers: { priority: 1 },
+  keys: { action: { kind: 'department' } },
+  words: { action: { kind: 'emergency' }, confidenceMin: 0.5 },
+  outbound: {},
+};
+
+function numbersOf(routing: Routing, section: Section): readonly string[] {
+  return section === 'numbers' || section === 'callers' || section === 'outbound'
+    ? routing[section].map(({ number }) => number)
+    : [];
+}
+
+export function RuleForm(props: {
+  readonly section: Section;
+  readonly routing: Routing;
+  /** Undefined: a new one. */
+  readonly at: number | undefined;
+  readonly problems: readonly RowProblem[];
+  readonly put: (row: object) => void;
+  readonly remove: () => void;
+  readonly close: () => void;
+}): ReactNode {
+  const { section, routing, at, problems, put, remove, close } = props;
+  const { t, language } = useSpoken();
+  const [form] = Form.useForm<Values>();
+  const row: Row | undefined = at === undefined ? undefined : routing[section][at];
+  const others = (values: readonly string[]): ReadonlySet<string> =>
+    new Set(values.filter((_, index) => index !== at));
+  const ids = others(routing[section].map(({ id }) => id));
+  const initial = row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
+  useEffect(() => {
+    form.setFields(
+      problems.map(({ name, fix }) => ({ name: [...placeOf(name)], errors: [fixText(language, fix)] })),
+    );
+    // Once, when the window opens: what is typed then may be right.
+  }, []);
+  return (
+    <FormFrame<Values>
+      title={t(row === undefined ? 'rule.new' : 'rule.change')}
+      form={form}
+      initial={section === 'departments' ? showDepartment(initial) : initial}
+      send={(values) => {
+        put(completeRow(section, section === 'departments' ? readDepartment(values) : values));
+        return Promise.resolve();
+      }}
+      close={close}
+      saveText={t('rule.keep')}
+      extra={
+        row === undefined ? null : (
+          <Button danger className="left-act" onClick={remove}>
+            {t('people.remove')}
+          </Button>
+        )
+      }
+    >
+      <Fields section={section} routing={routing} taken={others(numbersOf(routing, section))} />
+      <Form.Item
+        name="id"
+        label={t('rule.id')}
+        extra={t('rule.idHelp')}
+        rules={[
+          { required: true, pattern: ID, message: t('rule.idHelp') },
+          {
+            validator: (_, value: string) =>
+              ids.has(value) ? Promise.reject(new Error(t('rule.idTaken'))) : Promise.resolve(),
+          },
+        ]}
+      >
+        {/* Other rules name a department by it. */}
+        <Input disabled={section === 'departments' && row !== undefined} maxLength={32} autoComplete="off" />
+      </Form.Item>
+    </FormFrame>
+  );
+}

@@ -1,0 +1,28 @@
+/** All routes of the panel. A route that is not here does not exist. */
+import { ACCOUNTS_API } from '../features/accounts/api.js';
+import { CALLS_API } from '../features/calls/api.js';
+import type { PartOf } from './endpoint.js';
+import { PEOPLE_API } from '../features/agents/api.js';
+import { PROMPTS_API } from '../features/prompts/api.js';
+import { ROUTING_API } from '../features/routing/api.js';
+import { SESSION_API } from '../features/login/api.js';
+import { SETTINGS_API } from '../features/settings/api.js';
+import { SITE_API } from '../features/nodes/api.js';
+
+export const CONTRACT = {
+  ...SESSION_API,
+  ...ACCOUNTS_API,
+  ...SITE_API,
+  ...CALLS_API,
+  ...ROUTING_API,
+  ...SETTINGS_API,
+  ...PROMPTS_API,
+  ...PEOPLE_API,
+} as const;
+
+export type Contract = typeof CONTRACT;
+export type ContractKey = keyof Contract;
+export type Answer<K extends ContractKey> = PartOf<Contract[K], 'response'>;
+export type Params<K extends ContractKey> = PartOf<Contract[K], 'params'>;
+export type Query<K extends ContractKey> = PartOf<Contract[K], 'query'>;
+export type Body<K extends ContractKey> = PartOf<Contract[K], 'body'>;

@@ -1,0 +1,74 @@
+/** What the page shows, as one value: made here, shown by status-page.ts, answered by /api/status. Pure. */
+import Type, { type Static } from 'typebox';
+import { frozen, type Frozen } from '../http/endpoint.js';
+import { DaemonView, ServiceAddressView } from './site-snapshot.js';
+import type { NodeStatus } from './status-source.js';
+
+const PanelNodeView = Type.Object({
+  id: Type.String(),
+  place: Type.String(),
+  address: Type.String({ description: "The node's own, which never moves." }),
+  serviceAddress: Type.Optional(Type.String()),
+});
+
+export const PanelStatusView = frozen(
+  Type.Object({
+    node: PanelNodeView,
+    time: Type.String({ description: 'When this was made, ISO 8601.' }),
+    home: Type.Optional(
+      Type.String({
+        description: 'Node whose home the address is that was asked; absent for an address that never moves.',
+      }),
+    ),
+    light: Type.Enum(['home', 'away', 'direct', 'unknown'], {
+      description:
+        'home: the address is served by its own node. away: a partner has taken it over. direct: asked on an address that never moves. unknown: the node has not reported.',
+    }),
+    report: Type.Object({
+      state: Type.Enum(['fresh', 'stale', 'absent']),
+      since: Type.Optional(Type.String({ description: 'ISO 8601; absent when there never was one.' })),
+      sentence: Type.Optional(Type.String()),
+      daemons: Type.Array(DaemonView),
+      serviceAddresses: Type.Array(ServiceAddressView),
+    }),
+  }),
+);
+
+/** The node that answers. */
+export type PanelNode = Frozen<Static<typeof PanelNodeView>>;
+export type PanelStatus = Static<typeof PanelStatusView>;
+
+export interface PanelSituation {
+  readonly node: PanelNode;
+  readonly status: NodeStatus;
+  /** The address on which the request arrived. */
+  readonly askedAddress: string | undefined;
+  /** Service address to the id of its home node. */
+  readonly homes: ReadonlyMap<string, string>;
+  readonly nowMs: number;
+}
+
+function decideLight(situation: PanelSituation, home: string | undefined): PanelStatus['light'] {
+  if (situation.status.state !== 'fresh') return 'unknown';
+  if (home === undefined) return 'direct';
+  return home === situation.node.id ? 'home' : 'away';
+}
+
+function describeReport(status: NodeStatus): PanelStatus['report'] {
+  if (status.state === 'absent') return { state: 'absent', daemons: [], serviceAddresses: [] };
+  const since = new Date(status.reportedAtMs).toISOString();
+  if (status.state === 'stale') return { state: 'stale', since, daemons: [], serviceAddresses: [] };
+  return { state: 'fresh', since, ...status.report };
+}
+
+export function describePanel(situation: PanelSituation): PanelStatus {
+  const { node, askedAddress, homes, nowMs } = situation;
+  const home = askedAddress === undefined ? undefined : homes.get(askedAddress);
+  return {
+    node,
+    time: new Date(nowMs).toISOString(),
+    ...(home === undefined ? {} : { home }),
+    light: decideLight(situation, home),
+    report: describeReport(situation.status),
+  };
+}

@@ -1,0 +1,333 @@
+/** Around every page: where one can go, how the site is in one line, who is logged in. */
+import {
+  ApiOutlined,
+  AudioOutlined,
+  AuditOutlined,
+  BranchesOutlined,
+  ClusterOutlined,
+  CustomerServiceOutlined,
+  DashboardOutlined,
+  LogoutOutlined,
+  MoonOutlined,
+  PhoneOutlined,
+  SettingOutlined,
+  SoundOutlined,
+  SunOutlined,
+  TeamOutlined,
+} from '@ant-design/icons';
+import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
+import { Suspense, useEffect, type ComponentType, type ReactNode } from 'react';
+import { APPROVAL_READERS, mayDecide } from '../auth/model/approval-actions.ts';
+import { isWallBoard, RUNS_SITE, SITS_AT_SEATS } from '../auth/model/roles.ts';
+import { decideLight } from '../site-state/model/decide-light.ts';
+import { decideUnsaved } from '../site-state/model/decide-unsaved.ts';
+import { findCallTaker } from '../site-state/model/own-seat.ts';
+import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
+import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
+import { useSpoken, useTexts } from './i18n.tsx';
+import { LanguageButton } from './language-button.tsx';
+import { LinkStrip } from './link-strip.tsx';
+import { useLive } from './live.ts';
+import { fetched, PageGuard } from './page-guard.tsx';
+import { goTo, useRoute } from './route.ts';
+import { hasRole, useSite } from './site-context.ts';
+import { StillPicture } from './stale-overlay.tsx';
+import type { TextKey } from './texts-zh.ts';
+import { useTitle } from './use-title.ts';
+import type { GateProps } from './gate.tsx';
+import { useLogOut } from '../features/login/ui/use-log-out.ts';
+import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
+import { WallPage } from '../features/overview/ui/wall-page.tsx';
+
+interface Page {
+  readonly route: string;
+  readonly title: TextKey;
+  readonly icon: ReactNode;
+  readonly component: ComponentType;
+  /** Undefined: everybody's. */
+  readonly roles?: readonly string[];
+  /** It shows how the site is now. */
+  readonly isLive?: true;
+}
+
+const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'callTaker'];
+
+/** Nobody stands at a wall who could do it; and what fails again at once must not flicker there. */
+const WALL_RELOAD_MS = 30_000;
+
+/** All but the first are fetched when somebody goes there. */
+const PAGES: readonly Page[] = [
+  {
+    route: 'overview',
+    title: 'nav.overview',
+    icon: <DashboardOutlined />,
+    component: OverviewPage,
+    isLive: true,
+  },
+  {
+    route: 'calls',
+    title: 'nav.calls',
+    icon: <PhoneOutlined />,
+    component: fetched(() => import('../features/calls/ui/calls-page.tsx')),
+    roles: CALL_ROLES,
+    isLive: true,
+  },
+  {
+    route: 'seat',
+    title: 'nav.seat',
+    icon: <AudioOutlined />,
+    component: fetched(() => import('../features/agents/ui/seat-page.tsx')),
+    roles: SITS_AT_SEATS,
+    isLive: true,
+  },
+  {
+    route: 'people',
+    title: 'nav.people',
+    icon: <CustomerServiceOutlined />,
+    component: fetched(() => import('../features/agents/ui/agents-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'nodes',
+    title: 'nav.nodes',
+    icon: <ClusterOutlined />,
+    component: fetched(() => import('../features/nodes/ui/nodes-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'routing',
+    title: 'nav.routing',
+    icon: <BranchesOutlined />,
+    component: fetched(() => import('../features/routing/ui/routing-page.tsx')),
+    roles: [...RUNS_SITE, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'trunks',
+    title: 'nav.trunks',
+    icon: <ApiOutlined />,
+    component: fetched(() => import('../features/trunks/ui/trunks-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'prompts',
+    title: 'nav.prompts',
+    icon: <SoundOutlined />,
+    component: fetched(() => import('../features/prompts/ui/prompts-page.tsx')),
+  },
+  {
+    route: 'approvals',
+    title: 'nav.approvals',
+    icon: <AuditOutlined />,
+    component: fetched(() => import('../features/accounts/ui/approvals-page.tsx')),
+    roles: APPROVAL_READERS,
+  },
+  {
+    route: 'accounts',
+    title: 'nav.accounts',
+    icon: <TeamOutlined />,
+    component: fetched(() => import('../features/accounts/ui/accounts-page.tsx')),
+    roles: ['securityAdministrator', 'auditAdministrator', 'auditor', 'complianceOfficer'],
+  },
+  {
+    route: 'settings',
+    title: 'nav.settings',
+    icon: <SettingOutlined />,
+    component: fetched(() => import('../features/settings/ui/settings-page.tsx')),
+  },
+];
+
+/** Whoever is about to change something learns before that it cannot be saved, and why. */
+function UnsavedStrip(): ReactNode {
+  const t = useTexts();
+  const { link, picture } = useLive();
+  if (link === 'lost' || picture === undefined) return null;
+  const unsaved = decideUnsaved(picture);
+  if (unsaved === undefined) return null;
+  return (
+    <div className="strip strip-warn" role="status">
+      {t(`unsaved.${unsaved.code}`, { nodes: unsaved.nodes.join(', ').toUpperCase() })}
+    </div>
+  );
+}
+
+/** The worst news of the site in one word, on every page. */
+function SiteLight(): ReactNode {
+  const t = useTexts();
+  const { picture, link } = useLive();
+  const nowMs = useNow();
+  const light = decideLight(link === 'open' ? picture : undefined);
+  const { mood } = light;
+  const count = 'count' in light ? light.count : 0;
+  const time = light.mood === 'emergency' ? durationText(nowMs - light.sinceWallMs) : '';
+  return (
+    <button
+      type="button"
+      className={`site-light site-light-${mood}`}
+      onClick={() => {
+        goTo('overview');
+      }}
+    >
+      <span className={`dot dot-${mood}`} aria-hidden="true" />
+      {t(`light.${mood}`, { count, time })}
+    </button>
+  );
+}
+
+/** Said when something changes, and not each second. */
+function EmergencyHeard(): ReactNode {
+  const t = useTexts();
+  const waiting = useLive().picture?.emergencies.waiting ?? 0;
+  return (
+    <span className="only-heard" role="alert">
+      {waiting > 0 ? t('emergency.heard', { count: waiting }) : ''}
+    </span>
+  );
+}
+
+function Clock(): ReactNode {
+  const { settings } = useSite();
+  const nowMs = useTimeOfDay();
+  return (
+    <time className="clock" title={settings.zone}>
+      {timeText(nowMs, settings.zone)}
+    </time>
+  );
+}
+
+function Header({ isDark, setDark }: GateProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { picture } = useLive();
+  const logOut = useLogOut();
+  return (
+    <Layout.Header className="head">
+      <SiteLight />
+      <span className="head-rest">
+        <span className="served">
+          {picture === undefined ? '' : t('head.servedBy', { node: picture.node.toUpperCase() })}
+        </span>
+        <Clock />
+        <LanguageButton />
+        <Tooltip title={t(isDark ? 'head.light' : 'head.dark')}>
+          <Button
+            type="text"
+            aria-label={t(isDark ? 'head.light' : 'head.dark')}
+            icon={isDark ? <SunOutlined /> : <MoonOutlined />}
+            onClick={() => {
+              setDark(!isDark);
+            }}
+          />
+        </Tooltip>
+        <span className="who">{account.displayName}</span>
+        <Tooltip title={t('head.logout')}>
+          <Button type="text" aria-label={t('head.logout')} icon={<LogoutOutlined />} onClick={logOut} />
+        </Tooltip>
+      </span>
+    </Layout.Header>
+  );
+}
+
+interface NavigationProps {
+  readonly pages: readonly Page[];
+  /** Of the one that is shown. */
+  readonly route: string;
+  readonly isDark: boolean;
+}
+
+function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { picture } = useLive();
+  const outcomes = useOutcomes(route === 'approvals');
+  // Nobody approves what he has asked for himself.
+  const waiting = (picture?.approvals ?? []).filter(
+    ({ kind, requestedBy }) => requestedBy !== account.accountId && mayDecide(kind, account.roles),
+  );
+  const counts: Readonly<Record<string, number>> = {
+    overview: picture?.alarms.length ?? 0,
+    approvals: outcomes + waiting.length,
+  };
+  const items = pages.map(({ route: key, title, icon }) => ({
+    key,
+    icon,
+    label: (
+      <a href={`#/${key}`}>
+        {t(title)} <Badge count={counts[key] ?? 0} size="small" />
+      </a>
+    ),
+  }));
+  return (
+    <nav aria-label={t('nav.label')}>
+      <Menu mode="inline" theme={isDark ? 'dark' : 'light'} selectedKeys={[route]} items={items} />
+    </nav>
+  );
+}
+
+export function Frame({ isDark, setDark }: GateProps): ReactNode {
+  const { t, language } = useSpoken();
+  const { account, directory } = useSite();
+  const hospital = directory.hospital?.[language];
+  const route = useRoute();
+  const [name = ''] = route.split('/');
+  const isOnWall = isWallBoard(account.roles);
+  useEffect(() => {
+    // Only there the page keeps its stream although nobody looks at it.
+    if (isOnWall && name !== 'wall') goTo('wall');
+  }, [isOnWall, name]);
+  const isAtSeat = hasRole(account, 'callTaker') || findCallTaker(directory, account.name) !== undefined;
+  const allowed = PAGES.filter(
+    ({ route: key, roles }) =>
+      (roles === undefined || hasRole(account, ...roles)) && (key !== 'seat' || isAtSeat),
+  );
+  const page = allowed.find((one) => one.route === name) ?? allowed[0];
+  const isWall = name === 'wall' || isOnWall;
+  useTitle(t(isWall ? 'overview.wall' : (page?.title ?? 'nav.overview')));
+  if (isWall)
+    return (
+      <main className="wall">
+        <EmergencyHeard />
+        <PageGuard reloadMs={WALL_RELOAD_MS}>
+          <WallPage />
+        </PageGuard>
+      </main>
+    );
+  const Shown = page?.component ?? OverviewPage;
+  return (
+    <Layout className="frame">
+      <Layout.Sider
+        theme={isDark ? 'dark' : 'light'}
+        width={208}
+        breakpoint="lg"
+        collapsedWidth={56}
+        className="side"
+      >
+        <div className="brand">
+          <span className="brand-mark" aria-hidden="true" />{' '}
+          <span className="brand-name" title={hospital}>
+            {hospital ?? 'Wardline'}
+          </span>
+        </div>
+        <Navigation pages={allowed} route={page?.route ?? ''} isDark={isDark} />
+      </Layout.Sider>
+      <Layout>
+        <Header isDark={isDark} setDark={setDark} />
+        <EmergencyHeard />
+        <LinkStrip />
+        <UnsavedStrip />
+        <Layout.Content className="content" role="main">
+          <PageGuard key={page?.route}>
+            <Suspense fallback={<Spin />}>
+              {page?.isLive === true ? (
+                <StillPicture>
+                  <Shown />
+                </StillPicture>
+              ) : (
+                <Shown />
+              )}
+            </Suspense>
+          </PageGuard>
+        </Layout.Content>
+      </Layout>
+    </Layout>
+  );
+}

@@ -1,0 +1,132 @@
+/** Nobody gets further than the login without a session. */
+import { Spin } from 'antd';
+import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
+import type { SessionView } from '../features/login/api.ts';
+import type { SettingsView } from '../features/settings/api.ts';
+import { isWallBoard } from '../auth/model/roles.ts';
+import type { Directory } from '../site-state/directory.ts';
+import { ask } from './api.ts';
+import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
+import { ErrorNotice } from './notice.tsx';
+import { Site } from './site-context.ts';
+import { toApiError, useAsked } from './use-query.ts';
+import { Frame } from './frame.tsx';
+import { GivenPasswordPage, LoginPage } from '../features/login/ui/login-page.tsx';
+import { showLogin } from '../features/login/ui/use-log-out.ts';
+import type { ApiError } from './api.ts';
+
+export interface GateProps {
+  readonly isDark: boolean;
+  readonly setDark: (isDark: boolean) => void;
+}
+
+const AGAIN_MS = 2000;
+const RENEW_MS = 60_000;
+const DIRECTORY_MS = 10_000;
+
+/** Somebody who moves is there; a wall board is there as long as it hangs. */
+function useRenewal(isWall: boolean, over: () => void): void {
+  useEffect(() => {
+    let isActive = false;
+    const note = (): void => {
+      isActive = true;
+    };
+    for (const name of ['pointerdown', 'keydown'] as const) window.addEventListener(name, note);
+    const timer = window.setInterval(() => {
+      if (!isActive && !isWall) return;
+      isActive = false;
+      ask('POST /api/session/renew').catch((error: unknown) => {
+        if (toApiError(error).status === 401) over();
+      });
+    }, RENEW_MS);
+    return () => {
+      window.clearInterval(timer);
+      for (const name of ['pointerdown', 'keydown'] as const) window.removeEventListener(name, note);
+    };
+  }, [isWall, over]);
+}
+
+function Inside({ session, setSession, isDark, setDark }: GateProps & InsideProps): ReactNode {
+  const readSettings = useCallback(
+    async (): Promise<readonly [SettingsView, Directory]> =>
+      Promise.all([ask('GET /api/settings'), ask('GET /api/directory')]),
+    [],
+  );
+  const [asked, again] = useAsked(readSettings);
+  const isRefused = useLivePart((state) => state.isRefused);
+  const leave = useCallback(() => {
+    showLogin(setSession);
+  }, [setSession]);
+  useRenewal(isWallBoard(session.account?.roles ?? []), leave);
+  useEffect(() => {
+    startLive();
+    return stopLive;
+  }, []);
+  useEffect(() => {
+    if (!isRefused) return;
+    // The stream ends with the token that it was opened with; the session may have been renewed since.
+    ask('GET /api/session').then((found) => {
+      setSession(found);
+      if (found.state === 'open') reopenLive();
+    }, reopenLive);
+  }, [isRefused, setSession]);
+  const isIncomplete = asked.value !== undefined && asked.value[1].departments.length === 0;
+  useEffect(() => {
+    // Departments are there once call control answers, and change with the rules.
+    const timer = window.setInterval(again, isIncomplete ? AGAIN_MS : DIRECTORY_MS);
+    return () => {
+      window.clearInterval(timer);
+    };
+  }, [again, isIncomplete]);
+  const { account } = session;
+  const { value } = asked;
+  const site = useMemo(() => {
+    if (account === undefined || value === undefined) return undefined;
+    const [settings, directory] = value;
+    return { account, settings, directory, setSession, refresh: again, isDark };
+  }, [account, value, setSession, again, isDark]);
+  if (account === undefined) return null;
+  if (site === undefined)
+    return asked.state === 'failed' ? <ErrorNotice error={asked.error} again={again} /> : <Spin fullscreen />;
+  return (
+    <Site value={site}>
+      <Frame isDark={isDark} setDark={setDark} />
+    </Site>
+  );
+}
+
+interface InsideProps {
+  readonly session: SessionView;
+  readonly setSession: (session: SessionView) => void;
+}
+
+export function Gate({ isDark, setDark }: GateProps): ReactNode {
+  const [session, setSession] = useState<SessionView>();
+  const [error, setError] = useState<ApiError>();
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    let timer: number | undefined;
+    ask('GET /api/session').then(
+      (found) => {
+        setError(undefined);
+        setSession(found);
+      },
+      (problem: unknown) => {
+        setError(toApiError(problem));
+        // The node may be one that is dying: the same name soon leads to another.
+        timer = window.setTimeout(() => {
+          setRound((before) => before + 1);
+        }, AGAIN_MS);
+      },
+    );
+    return () => {
+      window.clearTimeout(timer);
+    };
+  }, [round]);
+  if (session === undefined) return error === undefined ? <Spin fullscreen /> : <ErrorNotice error={error} />;
+  if (session.state !== 'open')
+    return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
+  if (session.account?.isPasswordGiven === true)
+    return <GivenPasswordPage session={session} setSession={setSession} />;
+  return <Inside session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
+}
