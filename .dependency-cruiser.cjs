@@ -15,12 +15,42 @@ const ROOMS = '^(appliance|cluster|firmware-config|ops|web-admin)/';
 const BASE = '^cluster/base/';
 /** Entry points; what they may wire is a matter of layers, not of folders. */
 const MAIN = '[/-]main[.]m?ts$';
-const PURE = '^appliance/(call|routing|queue)/';
-const VAULT_PROTOCOL = '^appliance/key-vault/vault-protocol[.]ts$';
+const CONTRACTS = '^cluster/contracts/';
+const SCHEMA = '^firmware-config/schema/';
+const CALL_CONTROL = '^appliance/call-control/';
+/** The folders of call control, lowest first. A folder may import only the folders listed before it. */
+const CALL_CONTROL_FOLDERS = [
+  'ports',
+  'signalling',
+  'media',
+  'prompts',
+  'calls',
+  'routing',
+  'acd',
+  'agents',
+  'trunks',
+  'config',
+  'cdr',
+  'callbacks',
+  'transfers',
+  'diagnostics',
+  'ivr',
+  'recording',
+  'conference',
+  'dialer',
+  'inbound',
+  'replication',
+  'failover',
+  'api',
+];
+// TEMPORARY: these folders import the type of the CallControl class. Delete this exception, and the rule
+// call-control-class-types-only, when the class is split.
+const CALL_CONTROL_CLASS = `${CALL_CONTROL}call-control[.]ts$`;
+const CALL_CONTROL_CLASS_USERS = ['replication', 'failover', 'api'];
+const PURE = '^(appliance|web-admin)/.*/model/';
+const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
 /** A port's file is named after it: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
-/** One folder of appliance that is neither pure nor a process of its own. */
-const ADAPTER = '^appliance/(?!call/|routing/|queue/|sip-engine/|key-vault/)([^/]+)/';
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
 
@@ -30,31 +60,31 @@ const PACKAGE_ROOMS = [
   { package: 'rtpengine-client', names: 'rtpengine-client', room: '^appliance/call-control/media/' },
   { package: 'rqlite-js', names: 'rqlite-js', room: '^cluster/store/' },
   { package: 'redis', names: 'redis|@redis/[^/]+|ioredis', room: '^cluster/live-state/' },
-  { package: 'openpgp', names: 'openpgp', room: '^appliance/(recording|key-vault)/' },
+  { package: 'openpgp', names: 'openpgp', room: '^appliance/(recorder|key-vault)/' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
   { package: 'prom-client', names: 'prom-client', room: '^appliance/sip-engine/observability/' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
-  { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/identity/passwords[.]ts$' },
-  { package: 'jose', names: 'jose', room: '^web-admin/identity/session-tokens[.]ts$' },
-  { package: 'ldapts', names: 'ldapts', room: '^web-admin/identity/ldap-directory[.]ts$' },
-  { package: 'openid-client', names: 'openid-client', room: '^web-admin/identity/oidc-sign-in[.]ts$' },
+  { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
+  { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
+  { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },
+  { package: 'openid-client', names: 'openid-client', room: '^web-admin/auth/oidc-sign-in[.]ts$' },
   {
     package: 'simplewebauthn-server',
     names: '@simplewebauthn/server',
-    room: '^web-admin/identity/passkeys[.]ts$',
+    room: '^web-admin/auth/passkeys[.]ts$',
   },
   {
     package: 'browser-libraries',
     names: 'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@simplewebauthn/browser',
-    room: '^web-admin/ui/',
+    room: BROWSER,
   },
   {
     package: 'noble-curves',
     names: '@noble/[^/]+',
-    room: '^firmware-config/panel-certificate[.]ts$',
+    room: '^firmware-config/secrets/panel-certificate[.]ts$',
   },
-  { package: 'zxcvbn', names: '@zxcvbn-ts/[^/]+', room: '^web-admin/identity/password-strength[.]ts$' },
+  { package: 'zxcvbn', names: '@zxcvbn-ts/[^/]+', room: '^web-admin/auth/password-strength[.]ts$' },
   { package: 'pino', names: 'pino|pino-[^/]+', room: '^cluster/base/' },
   { package: 'uvu', names: 'uvu', room: '^test/support/' },
 ];
@@ -74,6 +104,24 @@ function roomRule(name, comment, from, allowed) {
   return { name, comment, severity: 'error', from, to: { path: `${ROOMS}|^test/`, pathNot: allowed } };
 }
 
+function folderOrderRule(folder, index) {
+  const allowed = CALL_CONTROL_FOLDERS.slice(0, index + 1).join('|');
+  return {
+    name: `call-control-order-${folder}`,
+    comment: `${folder}/ imports only errors.ts and the call-control folders listed before it.`,
+    severity: 'error',
+    from: { path: `${CALL_CONTROL}${folder}/` },
+    to: {
+      path: CALL_CONTROL,
+      pathNot: [
+        `${CALL_CONTROL}(${allowed})/`,
+        `${CALL_CONTROL}errors[.]ts$`,
+        ...(CALL_CONTROL_CLASS_USERS.includes(folder) ? [CALL_CONTROL_CLASS] : []),
+      ],
+    },
+  };
+}
+
 module.exports = {
   forbidden: [
     roomRule('base-stands-alone', 'cluster/base imports nothing of the project.', { path: BASE }, [BASE]),
@@ -87,25 +135,54 @@ module.exports = {
       'cluster-imports',
       'The replicated layer knows no telephony; of the configuration it knows the schema.',
       { path: '^cluster/', pathNot: [BASE, MAIN] },
-      ['^cluster/', '^firmware-config/schema/'],
+      ['^cluster/', SCHEMA],
     ),
     roomRule(
-      'call-imports',
-      'The lowest of the pure folders: call imports cluster/base only.',
-      { path: '^appliance/call/' },
-      ['^appliance/call/', BASE],
+      'process-imports',
+      'Processes share only cluster/ and firmware-config/.',
+      { path: '^appliance/([^/]+)/' },
+      ['^appliance/$1/', '^(cluster|firmware-config)/'],
     ),
+    {
+      name: 'no-loose-appliance-file',
+      comment: 'Every file in appliance/ belongs to the folder of one process.',
+      severity: 'error',
+      from: { path: '^appliance/[^/]+$' },
+      to: {},
+    },
+    ...CALL_CONTROL_FOLDERS.map(folderOrderRule),
+    {
+      name: 'call-control-unlisted-folder',
+      comment: 'Add a new call-control folder to CALL_CONTROL_FOLDERS.',
+      severity: 'error',
+      from: { path: `${CALL_CONTROL}(?!(${CALL_CONTROL_FOLDERS.join('|')})/)[^/]+/` },
+      to: {},
+    },
+    {
+      name: 'call-control-class-types-only',
+      comment: 'A feature folder may import only the type of the CallControl class.',
+      severity: 'error',
+      from: { path: `${CALL_CONTROL}[^/]+/` },
+      to: { path: CALL_CONTROL_CLASS, dependencyTypesNot: TYPES_ONLY },
+    },
     roomRule(
-      'routing-imports',
-      'Routing imports call and cluster/base.',
-      { path: '^appliance/call-control/routing/model/' },
-      ['^appliance/(routing|call)/', BASE],
+      'adapter-imports',
+      'The SIP and media adapters import only their own folder, ports and cluster/base.',
+      { path: `${CALL_CONTROL}(signalling|media)/` },
+      [`${CALL_CONTROL}($1|ports)/`, BASE, `^cluster/.*${PORT}`],
     ),
+    {
+      name: 'model-imports',
+      comment: 'At run time a model/ folder imports only other models and cluster/base.',
+      severity: 'error',
+      from: { path: PURE },
+      to: { path: ROOMS, pathNot: [PURE, BASE], dependencyTypesNot: TYPES_ONLY },
+    },
     roomRule(
-      'queue-imports',
-      'The queue imports call and cluster/base.',
-      { path: '^appliance/call-control/acd/model/' },
-      ['^appliance/(queue|call)/', BASE],
+      'call-model-types',
+      'A call-control model takes types only from models, ports, contracts and the configuration schema.',
+      { path: `${CALL_CONTROL}.*/model/` },
+      [PURE, BASE, PORT, CONTRACTS, SCHEMA],
     ),
     {
       name: 'pure-core-no-node',
@@ -131,54 +208,22 @@ module.exports = {
     },
     roomRule(
       'sip-engine-imports',
-      'The SIP engine knows nothing of hospitals: it imports cluster/base.',
+      'The SIP engine knows nothing of hospitals: it imports cluster/base and contracts.',
       { path: '^appliance/sip-engine/', pathNot: '^appliance/sip-engine/main[.]ts$' },
-      ['^appliance/sip-engine/', BASE],
+      ['^appliance/sip-engine/', BASE, CONTRACTS],
     ),
     roomRule(
       'sip-engine-main-imports',
       "The engine's main.ts, besides, wires cluster/live-state behind its continuity port.",
       { path: '^appliance/sip-engine/main[.]ts$' },
-      ['^appliance/sip-engine/', BASE, '^cluster/live-state/'],
-    ),
-    roomRule(
-      'adapter-imports',
-      'An adapter knows its own folder, types of call, cluster/base, the vault protocol and ports of the cluster.',
-      { path: ADAPTER, pathNot: MAIN },
-      [
-        '^appliance/$1/',
-        '^appliance/call/',
-        BASE,
-        VAULT_PROTOCOL,
-        `^cluster/(live-state|store|audit)/${PORT}`,
-      ],
-    ),
-    {
-      name: 'adapter-call-types-only',
-      comment: 'An adapter takes types from call; what call decides reaches it as an effect.',
-      severity: 'error',
-      from: { path: ADAPTER, pathNot: MAIN },
-      to: { path: '^appliance/call/', dependencyTypesNot: TYPES_ONLY },
-    },
-    roomRule(
-      'appliance-layer',
-      'Entry points and files directly in appliance/ wire what is below, never ops or web-admin.',
-      { path: '^appliance/([^/]+[.]ts$|.*main[.]ts$)' },
-      ['^(appliance|cluster|firmware-config)/'],
+      ['^appliance/sip-engine/', BASE, CONTRACTS, '^cluster/live-state/'],
     ),
     roomRule(
       'key-vault-imports',
-      'The vault runs apart: cluster/base and the pure verifier of cluster/audit, nothing else.',
+      'The vault runs apart: cluster/base, contracts and the pure verifier of cluster/audit, nothing else.',
       { path: '^appliance/key-vault/' },
-      ['^appliance/key-vault/', BASE, '^cluster/audit/verify[^/]*[.]ts$'],
+      ['^appliance/key-vault/', BASE, CONTRACTS, '^cluster/audit/verify[^/]*[.]ts$'],
     ),
-    {
-      name: 'key-vault-only-by-protocol',
-      comment: 'Keys stay where they are: all others talk to the vault and know its protocol only.',
-      severity: 'error',
-      from: { path: ROOMS, pathNot: '^appliance/key-vault/' },
-      to: { path: '^appliance/key-vault/', pathNot: VAULT_PROTOCOL },
-    },
     roomRule(
       'ops-imports',
       'Operations drive a node through its admin socket, so that they work on the DR site, too.',
@@ -194,22 +239,30 @@ module.exports = {
     },
     roomRule(
       'web-admin-imports',
-      'The panel shows: ops, read ports of the cluster, the schema, types of the vault protocol.',
+      'The panel shows: ops, read ports of the cluster, the schema, contracts.',
       { path: '^web-admin/', pathNot: MAIN },
-      ['^(web-admin|ops)/', BASE, '^firmware-config/schema/', VAULT_PROTOCOL, `^cluster/.*${PORT}`],
+      ['^(web-admin|ops)/', BASE, SCHEMA, CONTRACTS, `^cluster/.*${PORT}`],
     ),
     {
-      name: 'web-admin-vault-types-only',
-      comment: 'The panel knows the shape of a request to the vault; it does not make one by itself.',
+      name: 'browser-imports',
+      comment:
+        'Browser code imports only types from the server; code that both run belongs in a model/ folder.',
       severity: 'error',
-      from: { path: '^web-admin/' },
-      to: { path: VAULT_PROTOCOL, dependencyTypesNot: TYPES_ONLY },
+      from: { path: BROWSER },
+      to: { path: ROOMS, pathNot: [BROWSER, PURE, SCHEMA], dependencyTypesNot: TYPES_ONLY },
+    },
+    {
+      name: 'server-imports-no-browser',
+      comment: 'The server imports only types from browser code.',
+      severity: 'error',
+      from: { path: '^web-admin/', pathNot: BROWSER },
+      to: { path: BROWSER, dependencyTypesNot: TYPES_ONLY },
     },
     roomRule(
       'web-admin-layer',
-      'The main.ts of the panel wires what is below; of the appliance it knows types of the vault protocol.',
+      'The main.ts of the panel wires what is below and imports nothing from appliance/.',
       { path: '^web-admin/.*main[.]ts$|^web-admin/main[.]ts$' },
-      ['^(web-admin|ops|cluster|firmware-config)/', VAULT_PROTOCOL],
+      ['^(web-admin|ops|cluster|firmware-config)/'],
     ),
     {
       name: 'cluster-main-layer',

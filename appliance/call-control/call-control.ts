@@ -20,7 +20,7 @@ import type {
   RingingLeg,
   Target,
 } from './calls/model/call-types.js';
-import { withoutPin, type FeatureCommand } from './agents/model/feature-codes.js';
+import { withoutPin, type FeatureCommand } from './routing/model/feature-codes.js';
 import type { MediaEvent, MediaPort, MediaStatistics } from './ports/media-port.js';
 import { AttendedTransfers } from './transfers/attended-transfer.js';
 import { adoptCall } from './calls/model/adopt-call.js';
@@ -37,9 +37,9 @@ import type {
   SignallingListener,
   SignallingPort,
 } from './ports/signalling-port.js';
-import { CallbackDesk, numberOf, type CallbackNote } from './callbacks/callback-service.js';
+import { CallbackDesk, numberOf } from './callbacks/callback-service.js';
 import { findExcess, mayTransfer } from './inbound/model/call-limits.js';
-import { ClosingTime } from './routing/after-hours.js';
+import { ClosingTime } from './acd/after-hours.js';
 import { Dispatcher } from './acd/acd.js';
 import { LateOffers } from './inbound/delayed-offers.js';
 import { offerToTalk } from './media/sdp.js';
@@ -49,7 +49,7 @@ import { obeyCommand } from './agents/forward-command.js';
 import { NO_LINK, Partner, type PartnerLink, type PartnerOptions } from './replication/partner-sync.js';
 import type { PartnerMessage } from './replication/partner-messages.js';
 import { moveTimes } from './calls/model/clock-offset.js';
-import { Peers, type Peer } from './inbound/caller-identification.js';
+import { Peers } from './inbound/caller-identification.js';
 import {
   mayCallBack,
   planOverflow,
@@ -63,7 +63,6 @@ import type { DispatchSettings } from './acd/model/dispatch-settings.js';
 import type { QueueEntry } from './acd/model/queue-entry.js';
 import { inOrder } from './acd/model/queue-order.js';
 import type { DispatchEffect } from './acd/model/dispatch-types.js';
-import type { NotedTrigger, TriggerDecision } from './routing/model/decide-trigger.js';
 import { closedUntil } from './routing/model/business-hours.js';
 import type { RoutingDocument } from './routing/model/routing-types.js';
 import { RouteFinder, type ServiceAddresses } from './routing/destination-resolver.js';
@@ -76,20 +75,8 @@ import { TrunkRegistrar, type TrunkRegistrarOptions } from './trunks/trunk-regis
 import { TrunkWatch } from './trunks/trunk-monitor.js';
 import { Watchers } from './agents/blf-notifier.js';
 import { ServiceCall } from './agents/feature-code-call.js';
-
-/** What others want to know of calls: live state, records, the panel. Nothing here is waited for. */
-export interface CallObserver {
-  onState(state: CallState): void;
-  onStep(state: CallState, step: CallStep): void;
-  onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
-  /** The call goes on elsewhere. */
-  onLetGo(callId: string): void;
-  /** @returns id of what is noted */
-  onTrigger(callId: string, input: NotedTrigger, decision: TriggerDecision, outcome: string): string;
-  onUndone(triggerId: string): void;
-  onDisposition(callId: string, code: string | undefined): void;
-  onCallback(record: CallbackNote): void;
-}
+import type { Peer } from './routing/model/peer.js';
+import type { CallObserver } from './cdr/call-observer.js';
 
 export interface CallControlOptions {
   readonly node: string;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { readPastCalls, type PastCalls } from '../../appliance/call-control/failover/adopt-calls.js';
 import { adoptCall } from '../../appliance/call-control/calls/model/adopt-call.js';
 import type { CallState } from '../../appliance/call-control/calls/model/call-types.js';
-import { readSeat } from '../../appliance/call-control/replication/model/decode-live-state.js';
+import { readSeat } from '../../appliance/call-control/replication/model/decode-live-records.js';
 import { parseDialogSnapshot, parseFlow } from '../../appliance/sip-engine/dialog/dialog-snapshot.js';
 import { parseTransactionRecord } from '../../appliance/sip-engine/transaction/transaction-record.js';
 import type { FactKind } from '../../cluster/live-state/live-records-port.js';

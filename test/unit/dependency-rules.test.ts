@@ -53,10 +53,18 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   'cluster/audit/verify-chain.ts': ['cluster/base/errors.ts'],
   'cluster/audit/append-entry.ts': ['cluster/audit/verify-chain.ts', 'cluster/store/rqlite-state-store.ts'],
   'cluster/main.ts': ['cluster/store/rqlite-state-store.ts', 'firmware-config/render/keepalived.ts'],
-  'appliance/call/call-state.ts': ['type:cluster/base/clock.ts', 'cluster/base/errors.ts'],
-  'appliance/call/effects.ts': ['type:appliance/call/call-state.ts'],
-  'appliance/routing/route-contact.ts': ['appliance/call/call-state.ts'],
-  'appliance/queue/offer-call.ts': ['appliance/call/call-state.ts', 'appliance/call/effects.ts'],
+  'appliance/call-control/calls/model/call-state.ts': [
+    'type:cluster/base/clock.ts',
+    'cluster/base/errors.ts',
+  ],
+  'appliance/call-control/calls/model/effects.ts': ['type:appliance/call-control/calls/model/call-state.ts'],
+  'appliance/call-control/routing/model/route-contact.ts': [
+    'appliance/call-control/calls/model/call-state.ts',
+  ],
+  'appliance/call-control/acd/model/offer-call.ts': [
+    'appliance/call-control/calls/model/call-state.ts',
+    'appliance/call-control/calls/model/effects.ts',
+  ],
   'appliance/sip-engine/engine.ts': ['node:dgram', 'cluster/base/clock.ts'],
   'appliance/sip-engine/main.ts': [
     'appliance/sip-engine/engine.ts',
@@ -64,38 +72,57 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   ],
   'appliance/call-control/signalling/drachtio-signalling.ts': [
     'drachtio-srf',
-    'type:appliance/call/effects.ts',
+    'type:appliance/call-control/ports/signalling-port.ts',
     'cluster/base/log.ts',
   ],
   'appliance/call-control/media/rtpengine-media.ts': [
     'rtpengine-client',
     'type:cluster/live-state/live-state-port.ts',
   ],
-  'appliance/recording/seal-segment.ts': [
+  'appliance/recorder/seal-segment.ts': [
     'openpgp',
-    'appliance/key-vault/vault-protocol.ts',
+    'cluster/contracts/key-vault.ts',
     'type:cluster/audit/audit-port.ts',
   ],
-  'appliance/key-vault/vault-protocol.ts': ['cluster/base/errors.ts'],
+  'cluster/contracts/key-vault.ts': ['cluster/base/errors.ts'],
   'appliance/key-vault/unwrap-key.ts': [
     'openpgp',
-    'appliance/key-vault/vault-protocol.ts',
+    'cluster/contracts/key-vault.ts',
     'cluster/audit/verify-chain.ts',
   ],
   'appliance/key-vault/main.ts': ['appliance/key-vault/unwrap-key.ts', 'cluster/base/local-rpc.ts'],
-  'appliance/run-effects.ts': [
-    'appliance/call/effects.ts',
+  'appliance/call-control/compose.ts': [
+    'appliance/call-control/calls/model/effects.ts',
     'appliance/call-control/media/rtpengine-media.ts',
   ],
   'appliance/call-control/main.ts': [
-    'appliance/run-effects.ts',
-    'appliance/queue/offer-call.ts',
-    'appliance/routing/route-contact.ts',
+    'appliance/call-control/compose.ts',
+    'appliance/call-control/acd/model/offer-call.ts',
+    'appliance/call-control/routing/model/route-contact.ts',
     'appliance/call-control/signalling/drachtio-signalling.ts',
-    'appliance/recording/seal-segment.ts',
     'cluster/live-state/redis-live-state.ts',
     'firmware-config/schema/site.ts',
   ],
+  'appliance/call-control/ports/signalling-port.ts': [],
+  'appliance/call-control/errors.ts': [],
+  'appliance/call-control/call-control.ts': [],
+  'appliance/call-control/acd/acd.ts': [
+    'appliance/call-control/acd/model/offer-call.ts',
+    'appliance/call-control/errors.ts',
+    'cluster/base/log.ts',
+  ],
+  'appliance/call-control/failover/takeover.ts': [
+    'appliance/call-control/acd/acd.ts',
+    'type:appliance/call-control/call-control.ts',
+  ],
+  'web-admin/features/calls/api.ts': ['typebox'],
+  'web-admin/features/calls/model/describe-call.ts': ['type:web-admin/features/calls/api.ts'],
+  'web-admin/features/calls/ui/calls-page.ts': [
+    'type:web-admin/features/calls/api.ts',
+    'web-admin/features/calls/model/describe-call.ts',
+    'web-admin/ui/api.ts',
+  ],
+  'web-admin/ui/api.ts': [],
   'ops/drill/plan-drill.ts': ['firmware-config/render/keepalived.ts', 'cluster/audit/append-entry.ts'],
   'ops/schedule/drill-schedule.ts': ['node-cron', 'ops/drill/plan-drill.ts'],
   'ops/lab/shuttle-main.ts': ['cluster/base/clock.ts'],
@@ -108,7 +135,7 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
     'type:cluster/store/call-list-read-port.ts',
   ],
   'web-admin/recordings.ts': [
-    'type:appliance/key-vault/vault-protocol.ts',
+    'type:cluster/contracts/key-vault.ts',
     'firmware-config/schema/site.ts',
     'cluster/base/errors.ts',
   ],
@@ -120,7 +147,7 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   'test/support/spec.ts': ['uvu'],
   'test/unit/queue.test.ts': [
     'test/support/spec.ts',
-    'appliance/queue/offer-call.ts',
+    'appliance/call-control/acd/model/offer-call.ts',
     'appliance/key-vault/unwrap-key.ts',
     'typescript',
   ],
@@ -134,7 +161,54 @@ interface Violation {
   readonly how?: 'type' | 'dynamic' | 'export';
 }
 
+const ORDER_RULE = 'call-control-order-';
+
 const VIOLATIONS: readonly Violation[] = [
+  ...ruleNames()
+    .filter((rule) => rule.startsWith(ORDER_RULE))
+    .map((rule) => ({
+      rule,
+      from: `appliance/call-control/${rule.slice(ORDER_RULE.length)}/service.ts`,
+      to: 'appliance/call-control/compose.ts',
+    })),
+  {
+    rule: 'process-imports',
+    from: 'appliance/call-control/compose.ts',
+    to: 'appliance/sip-engine/engine.ts',
+    how: 'type',
+  },
+  { rule: 'no-loose-appliance-file', from: 'appliance/loose.ts', to: 'cluster/base/clock.ts' },
+  {
+    rule: 'call-control-unlisted-folder',
+    from: 'appliance/call-control/misc/helper.ts',
+    to: 'cluster/base/clock.ts',
+  },
+  {
+    rule: 'call-control-class-types-only',
+    from: 'appliance/call-control/failover/takeover.ts',
+    to: 'appliance/call-control/call-control.ts',
+  },
+  {
+    rule: 'call-control-order-acd',
+    from: 'appliance/call-control/acd/acd.ts',
+    to: 'appliance/call-control/call-control.ts',
+    how: 'type',
+  },
+  {
+    rule: 'call-model-types',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
+    to: 'appliance/call-control/acd/acd.ts',
+    how: 'type',
+  },
+  { rule: 'pure-core-no-builtin', from: 'web-admin/features/calls/model/describe-call.ts', to: 'node:fs' },
+  { rule: 'browser-imports', from: 'web-admin/ui/api.ts', to: 'web-admin/server.ts' },
+  {
+    rule: 'browser-imports',
+    from: 'web-admin/features/calls/ui/calls-page.ts',
+    to: 'web-admin/recordings.ts',
+    how: 'dynamic',
+  },
+  { rule: 'server-imports-no-browser', from: 'web-admin/server.ts', to: 'web-admin/ui/api.ts' },
   { rule: 'base-stands-alone', from: 'cluster/base/clock.ts', to: 'cluster/store/store-port.ts' },
   {
     rule: 'base-stands-alone',
@@ -150,7 +224,7 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'cluster-imports',
     from: 'cluster/store/store-port.ts',
-    to: 'appliance/call/call-state.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
     how: 'type',
   },
   {
@@ -161,46 +235,69 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'cluster-imports', from: 'cluster/live-state/redis-live-state.ts', to: 'ops/drill/plan-drill.ts' },
   { rule: 'cluster-main-layer', from: 'cluster/main.ts', to: 'ops/drill/plan-drill.ts' },
   {
-    rule: 'call-imports',
-    from: 'appliance/call/call-state.ts',
-    to: 'appliance/queue/offer-call.ts',
+    rule: 'call-control-order-calls',
+    from: 'appliance/call-control/calls/model/call-state.ts',
+    to: 'appliance/call-control/acd/model/offer-call.ts',
     how: 'type',
   },
   {
-    rule: 'call-imports',
-    from: 'appliance/call/effects.ts',
+    rule: 'model-imports',
+    from: 'appliance/call-control/calls/model/effects.ts',
     to: 'firmware-config/schema/site.ts',
-    how: 'type',
   },
   {
-    rule: 'routing-imports',
-    from: 'appliance/routing/route-contact.ts',
+    rule: 'model-imports',
+    from: 'appliance/call-control/routing/model/route-contact.ts',
     to: 'appliance/call-control/media/rtpengine-media.ts',
   },
   {
-    rule: 'routing-imports',
-    from: 'appliance/routing/route-contact.ts',
-    to: 'appliance/queue/offer-call.ts',
+    rule: 'call-control-order-routing',
+    from: 'appliance/call-control/routing/model/route-contact.ts',
+    to: 'appliance/call-control/acd/model/offer-call.ts',
   },
   {
-    rule: 'queue-imports',
-    from: 'appliance/queue/offer-call.ts',
-    to: 'cluster/store/store-port.ts',
+    rule: 'call-model-types',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
+    to: 'cluster/store/rqlite-state-store.ts',
     how: 'type',
   },
   {
-    rule: 'queue-imports',
-    from: 'appliance/queue/offer-call.ts',
-    to: 'appliance/routing/route-contact.ts',
+    rule: 'model-imports',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
+    to: 'appliance/call-control/acd/acd.ts',
     how: 'export',
   },
-  { rule: 'pure-core-no-node', from: 'appliance/queue/offer-call.ts', to: 'cluster/base/local-rpc.ts' },
-  { rule: 'pure-core-no-node', from: 'appliance/call/call-state.ts', to: 'cluster/base/log.ts', how: 'type' },
-  { rule: 'pure-core-no-builtin', from: 'appliance/call/call-state.ts', to: 'node:fs' },
-  { rule: 'pure-core-no-builtin', from: 'appliance/queue/offer-call.ts', to: 'fs', how: 'dynamic' },
-  { rule: 'pure-core-no-builtin', from: 'appliance/routing/route-contact.ts', to: 'node:net', how: 'type' },
-  { rule: 'pure-core-no-npm', from: 'appliance/queue/offer-call.ts', to: 'typebox' },
-  { rule: 'pure-core-no-npm', from: 'appliance/call/effects.ts', to: 'brought-along', how: 'type' },
+  {
+    rule: 'pure-core-no-node',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
+    to: 'cluster/base/local-rpc.ts',
+  },
+  {
+    rule: 'pure-core-no-node',
+    from: 'appliance/call-control/calls/model/call-state.ts',
+    to: 'cluster/base/log.ts',
+    how: 'type',
+  },
+  { rule: 'pure-core-no-builtin', from: 'appliance/call-control/calls/model/call-state.ts', to: 'node:fs' },
+  {
+    rule: 'pure-core-no-builtin',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
+    to: 'fs',
+    how: 'dynamic',
+  },
+  {
+    rule: 'pure-core-no-builtin',
+    from: 'appliance/call-control/routing/model/route-contact.ts',
+    to: 'node:net',
+    how: 'type',
+  },
+  { rule: 'pure-core-no-npm', from: 'appliance/call-control/acd/model/offer-call.ts', to: 'typebox' },
+  {
+    rule: 'pure-core-no-npm',
+    from: 'appliance/call-control/calls/model/effects.ts',
+    to: 'brought-along',
+    how: 'type',
+  },
   {
     rule: 'sip-engine-imports',
     from: 'appliance/sip-engine/engine.ts',
@@ -209,7 +306,7 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'sip-engine-imports',
     from: 'appliance/sip-engine/engine.ts',
-    to: 'appliance/call/call-state.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
     how: 'type',
   },
   {
@@ -220,7 +317,7 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'sip-engine-main-imports',
     from: 'appliance/sip-engine/main.ts',
-    to: 'appliance/queue/offer-call.ts',
+    to: 'appliance/call-control/acd/model/offer-call.ts',
   },
   {
     rule: 'adapter-imports',
@@ -230,12 +327,12 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'adapter-imports',
     from: 'appliance/call-control/media/rtpengine-media.ts',
-    to: 'appliance/queue/offer-call.ts',
+    to: 'appliance/call-control/acd/model/offer-call.ts',
     how: 'type',
   },
   {
     rule: 'adapter-imports',
-    from: 'appliance/recording/seal-segment.ts',
+    from: 'appliance/call-control/media/rtpengine-media.ts',
     to: 'cluster/store/rqlite-state-store.ts',
     how: 'dynamic',
   },
@@ -247,21 +344,26 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'adapter-imports',
     from: 'appliance/call-control/media/rtpengine-media.ts',
-    to: 'appliance/run-effects.ts',
+    to: 'appliance/call-control/compose.ts',
     how: 'type',
   },
   {
-    rule: 'adapter-call-types-only',
+    rule: 'adapter-imports',
     from: 'appliance/call-control/media/rtpengine-media.ts',
-    to: 'appliance/call/call-state.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
   },
   {
-    rule: 'adapter-call-types-only',
+    rule: 'adapter-imports',
     from: 'appliance/call-control/signalling/drachtio-signalling.ts',
-    to: 'appliance/call/effects.ts',
+    to: 'appliance/call-control/calls/model/effects.ts',
   },
-  { rule: 'appliance-layer', from: 'appliance/call-control/main.ts', to: 'ops/drill/plan-drill.ts' },
-  { rule: 'appliance-layer', from: 'appliance/run-effects.ts', to: 'web-admin/server.ts', how: 'type' },
+  { rule: 'process-imports', from: 'appliance/call-control/main.ts', to: 'ops/drill/plan-drill.ts' },
+  {
+    rule: 'process-imports',
+    from: 'appliance/call-control/compose.ts',
+    to: 'web-admin/server.ts',
+    how: 'type',
+  },
   {
     rule: 'key-vault-imports',
     from: 'appliance/key-vault/unwrap-key.ts',
@@ -270,7 +372,7 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'key-vault-imports',
     from: 'appliance/key-vault/unwrap-key.ts',
-    to: 'appliance/call/call-state.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
     how: 'type',
   },
   {
@@ -279,47 +381,61 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'cluster/store/rqlite-state-store.ts',
   },
   {
-    rule: 'key-vault-only-by-protocol',
-    from: 'appliance/recording/seal-segment.ts',
+    rule: 'process-imports',
+    from: 'appliance/recorder/seal-segment.ts',
     to: 'appliance/key-vault/unwrap-key.ts',
   },
   {
-    rule: 'key-vault-only-by-protocol',
+    rule: 'process-imports',
     from: 'appliance/call-control/main.ts',
     to: 'appliance/key-vault/unwrap-key.ts',
     how: 'dynamic',
   },
   {
-    rule: 'key-vault-only-by-protocol',
+    rule: 'web-admin-imports',
     from: 'web-admin/recordings.ts',
     to: 'appliance/key-vault/unwrap-key.ts',
     how: 'type',
   },
-  { rule: 'ops-imports', from: 'ops/drill/plan-drill.ts', to: 'appliance/call/call-state.ts', how: 'type' },
+  {
+    rule: 'ops-imports',
+    from: 'ops/drill/plan-drill.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
+    how: 'type',
+  },
   { rule: 'ops-imports', from: 'ops/drill/plan-drill.ts', to: 'web-admin/recordings.ts' },
   { rule: 'setup-stands-alone', from: 'ops/setup/runner.mjs', to: 'typebox' },
   { rule: 'setup-stands-alone', from: 'ops/setup/bootstrap.mjs', to: 'cluster/base/errors.ts' },
   { rule: 'web-admin-imports', from: 'web-admin/server.ts', to: 'cluster/store/rqlite-state-store.ts' },
-  { rule: 'web-admin-imports', from: 'web-admin/server.ts', to: 'appliance/call/call-state.ts', how: 'type' },
+  {
+    rule: 'web-admin-imports',
+    from: 'web-admin/server.ts',
+    to: 'appliance/call-control/calls/model/call-state.ts',
+    how: 'type',
+  },
   { rule: 'web-admin-imports', from: 'web-admin/recordings.ts', to: 'firmware-config/render/keepalived.ts' },
   {
-    rule: 'web-admin-vault-types-only',
-    from: 'web-admin/server.ts',
-    to: 'appliance/key-vault/vault-protocol.ts',
+    rule: 'web-admin-layer',
+    from: 'web-admin/main.ts',
+    to: 'appliance/call-control/compose.ts',
+    how: 'type',
   },
-  { rule: 'web-admin-layer', from: 'web-admin/main.ts', to: 'appliance/run-effects.ts', how: 'type' },
   {
     rule: 'no-import-of-main',
     from: 'ops/drill/plan-drill.ts',
     to: 'ops/lab/shuttle-main.ts',
     how: 'dynamic',
   },
-  { rule: 'no-import-of-main', from: 'appliance/run-effects.ts', to: 'appliance/sip-engine/main.ts' },
+  {
+    rule: 'no-import-of-main',
+    from: 'appliance/call-control/compose.ts',
+    to: 'appliance/sip-engine/main.ts',
+  },
   { rule: 'no-import-of-main', from: 'test/unit/queue.test.ts', to: 'web-admin/main.ts', how: 'type' },
   { rule: 'no-import-of-test', from: 'ops/drill/plan-drill.ts', to: 'test/support/spec.ts', how: 'type' },
   {
     rule: 'no-import-of-test',
-    from: 'appliance/queue/offer-call.ts',
+    from: 'appliance/call-control/acd/model/offer-call.ts',
     to: 'test/support/spec.ts',
     how: 'dynamic',
   },
@@ -362,7 +478,11 @@ const VIOLATIONS: readonly Violation[] = [
 const ALLOWED: readonly Omit<Violation, 'rule'>[] = [
   { from: 'cluster/audit/verify-chain.ts', to: 'cluster/audit/append-entry.ts', how: 'type' },
   { from: 'ops/drill/plan-drill.ts', to: 'typescript', how: 'type' },
-  { from: 'appliance/recording/seal-segment.ts', to: 'appliance/call/call-state.ts', how: 'type' },
+  {
+    from: 'appliance/call-control/calls/model/effects.ts',
+    to: 'firmware-config/schema/site.ts',
+    how: 'type',
+  },
 ];
 
 function specifier(from: string, to: string): string {
@@ -426,7 +546,8 @@ spec('the import rules', { deadlineMs: 60_000 }, (it, before) => {
     try {
       return await violationsIn(folder, options, [from]);
     } finally {
-      write(join(folder, from), codeOf(from));
+      if (from in TREE) write(join(folder, from), codeOf(from));
+      else rmSync(join(folder, from));
     }
   };
 

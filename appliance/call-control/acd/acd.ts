@@ -2,13 +2,13 @@
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
-import type { QueueMessage } from '../replication/partner-messages.js';
 import { moveTimes } from '../calls/model/clock-offset.js';
 import type { DispatchSettings } from './model/dispatch-settings.js';
 import { nextDispatchState, openDispatch } from './model/dispatch-state.js';
 import type { DispatchEffect, DispatchEvent, DispatchState } from './model/dispatch-types.js';
 import { nextDispatchDeadline } from './model/pass-time.js';
 import { isFree, type Seat } from './model/seat.js';
+import type { QueueMessage } from './model/queue-messages.js';
 
 export interface DispatcherOptions {
   readonly node: string;

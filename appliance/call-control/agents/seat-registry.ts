@@ -26,21 +26,14 @@ import {
   type CallTakerEvent,
   type CallTakerState,
 } from './model/agent-state.js';
-import type { FeatureCommand } from './model/feature-codes.js';
+import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { PinAttempts } from './model/pin-attempts.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
-import type { PartnerMessage } from '../replication/partner-messages.js';
 import { moveTimes } from '../calls/model/clock-offset.js';
 import { PinLocks } from './pin-lockout.js';
 import type { SeatFacts } from '../acd/model/seat.js';
-
-/** What of a seat outlives this process. */
-export interface KeptSeat {
-  readonly bindings: readonly Binding[];
-  /** At the partner, whose live state may be gone. */
-  readonly partnerBindings?: readonly Binding[];
-  readonly state: CallTakerState;
-}
+import type { KeptSeat } from './model/stored-seat.js';
+import type { SeatMessage } from './model/seat-messages.js';
 
 export interface SeatListener {
   onSeats(facts: readonly SeatFacts[]): void;
@@ -57,7 +50,7 @@ export interface SeatListener {
   onPhoneInDoubt(seatId: string): void;
   onDisposition(callId: string, code: string | undefined): void;
   /** For the partner. */
-  onTell(message: PartnerMessage): void;
+  onTell(message: SeatMessage): void;
 }
 
 export interface SeatBookOptions {
@@ -249,7 +242,7 @@ export class SeatBook {
   }
 
   /** Everything that the partner has to know of seats. */
-  *tellAll(): Iterable<PartnerMessage> {
+  *tellAll(): Iterable<SeatMessage> {
     for (const entry of this.#seats.values()) {
       const { seat, bindings, partnerBindings } = entry;
       const seatId = seat.id;
@@ -261,7 +254,7 @@ export class SeatBook {
   }
 
   /** Its state, by who dispatches it; and that it is in calls of ours. */
-  *#tellOne(entry: SeatEntry): Iterable<PartnerMessage> {
+  *#tellOne(entry: SeatEntry): Iterable<SeatMessage> {
     const { seat, calls, partnerCalls } = entry;
     const seatId = seat.id;
     if (this.#isOurs(entry)) {
@@ -273,7 +266,7 @@ export class SeatBook {
 
   onPartner(
     message: Extract<
-      PartnerMessage,
+      SeatMessage,
       { kind: 'seatState' | 'bindings' | 'yourBindings' | 'seatBusy' | 'seatFree' }
     >,
   ): void {
@@ -629,7 +622,7 @@ export class SeatBook {
     if (this.#isOurs(entry)) this.#options.listener.onTell(this.#stateOf(entry));
   }
 
-  #stateOf({ seat, state, home }: SeatEntry): PartnerMessage {
+  #stateOf({ seat, state, home }: SeatEntry): SeatMessage {
     return { kind: 'seatState', seatId: seat.id, state, generation: this.#generationOf(home) };
   }
 

@@ -10,7 +10,7 @@ import { applianceErrors } from '../errors.js';
 import type { CallControl } from '../call-control.js';
 import type { EngineWatch } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
-import { makeCommand, type FeatureCommand } from '../agents/model/feature-codes.js';
+import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';

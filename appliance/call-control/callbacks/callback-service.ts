@@ -25,6 +25,7 @@ import { moveTimes } from '../calls/model/clock-offset.js';
 import type { DispatchEffect } from '../acd/model/dispatch-types.js';
 import type { Callback, QueueEntry } from '../acd/model/queue-entry.js';
 import type { Route } from '../calls/call-session.js';
+import type { CallbackNote } from '../cdr/call-observer.js';
 
 export interface CallbackDeskOptions {
   readonly node: string;
@@ -49,9 +50,6 @@ export interface CallbackDeskOptions {
   readonly clock: Clock;
   readonly log: Log;
 }
-
-/** Without a generation: that of now. */
-export type CallbackNote = Omit<CallbackRecord, 'generation'> & Partial<Pick<CallbackRecord, 'generation'>>;
 
 type DeskEffect = Extract<DispatchEffect, { readonly callId: string }>;
 

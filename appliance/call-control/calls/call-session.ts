@@ -12,7 +12,6 @@ import type {
   CallState,
   CallStep,
   CallTransition,
-  EarlyMedia,
   EndReason,
   KeptPlace,
   Leg,
@@ -34,7 +33,7 @@ import {
   profileOf,
   withAgreedCodec,
 } from '../media/sdp.js';
-import type { OutgoingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { OutgoingCall, SignallingPort, EarlyMedia } from '../ports/signalling-port.js';
 import { moveTimes } from './model/clock-offset.js';
 import type { PromptFiles } from '../prompts/prompt-resolver.js';
 

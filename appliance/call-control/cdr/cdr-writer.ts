@@ -5,9 +5,8 @@
 import type { CallFacts, CallRecordPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
 import type { CallState, CallStep, EndReason, Party } from '../calls/model/call-types.js';
 import type { MediaStatistics } from '../ports/media-port.js';
-import type { CallbackNote } from '../callbacks/callback-service.js';
-import type { CallObserver } from '../call-control.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
+import type { CallbackNote, CallObserver } from './call-observer.js';
 
 export interface CallRecordsOptions {
   readonly records: CallRecordPort;

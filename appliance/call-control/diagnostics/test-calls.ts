@@ -17,9 +17,9 @@ import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { Credentials, IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import { applianceErrors } from '../errors.js';
 import { moveTimes } from '../calls/model/clock-offset.js';
-import type { Peer } from '../inbound/caller-identification.js';
 import type { RoutingDocument } from '../routing/model/routing-types.js';
 import { wayOver } from '../routing/destination-resolver.js';
+import type { Peer } from '../routing/model/peer.js';
 
 /** How far it came. */
 export type TestOutcome =

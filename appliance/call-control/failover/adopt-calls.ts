@@ -9,7 +9,7 @@ import type { CallControl } from '../call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
-import { readCall, readQueueEntry } from '../replication/model/decode-live-state.js';
+import { readCall, readQueueEntry } from '../replication/model/decode-live-records.js';
 
 export interface PastCalls {
   readonly calls: readonly CallState[];

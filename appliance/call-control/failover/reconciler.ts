@@ -18,7 +18,7 @@ import {
   type MediaDoubts,
   type Repairs,
 } from './model/decide-media-repairs.js';
-import type { RelaySessions } from '../media/relay-sessions.js';
+import type { RelaySessions } from '../media/model/relay-sessions.js';
 import type { CopiesMessage } from '../replication/partner-messages.js';
 
 /** - relay: calls there that nobody has. - copies: calls of ours that the partner's relay did not hold, or held too long.

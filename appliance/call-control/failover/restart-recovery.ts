@@ -9,7 +9,7 @@ import type { CallControl } from '../call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
-import { readPinAttempts, readSeat } from '../replication/model/decode-live-state.js';
+import { readPinAttempts, readSeat } from '../replication/model/decode-live-records.js';
 import type { Taken, Takeover } from './takeover.js';
 import type { DrachtioSignalling } from '../signalling/drachtio-signalling.js';
 

@@ -21,7 +21,7 @@ import type { MediaPort } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
-import { readSeat } from '../replication/model/decode-live-state.js';
+import { readSeat } from '../replication/model/decode-live-records.js';
 import { auditTakeover, type TakeoverNote } from './model/takeover-report.js';
 
 /** What is asked of the SIP engine beside its calls; each rejects when it cannot be done. */

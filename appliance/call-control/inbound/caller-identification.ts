@@ -5,10 +5,7 @@
 import { addressToNumber, parseSubnet, type Subnet } from '../../../firmware-config/derive/ipv4.js';
 import type { Telephony, TelephonySeat, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import type { IncomingCall } from '../ports/signalling-port.js';
-
-export type Peer =
-  | { readonly kind: 'seat'; readonly seat: TelephonySeat }
-  | { readonly kind: 'trunk'; readonly trunk: TelephonyTrunk };
+import type { Peer } from '../routing/model/peer.js';
 
 interface KnownTrunk {
   readonly trunk: TelephonyTrunk;

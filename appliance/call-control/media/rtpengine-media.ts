@@ -21,7 +21,7 @@ import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
 import { readStatistics } from './read-statistics.js';
-import { readSessions, type RelaySessions } from './relay-sessions.js';
+import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
   answerOfNobody,
   asTalk,

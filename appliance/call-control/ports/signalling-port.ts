@@ -4,7 +4,12 @@
  * of it is told to the listener.
  */
 
-import type { EarlyMedia } from '../calls/model/call-types.js';
+/** What the other side says before it answers: its ringing tone, or why nobody can be reached (RFC 3960). */
+export interface EarlyMedia {
+  /** 183 or 180: with the latter a phone may ring by itself. */
+  readonly status: number;
+  readonly sdp: string;
+}
 
 /** Where a message came from. */
 export interface Source {

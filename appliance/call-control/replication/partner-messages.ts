@@ -3,64 +3,24 @@
  * twice; after `hello` everything is told anew until `synced`. A partner of another release may tell more: what is not
  * known here is left out.
  */
-import type { GivenLeg } from '../transfers/attended-transfer.js';
-import type { Binding } from '../agents/model/bindings.js';
-import type { CallTakerState } from '../agents/model/agent-state.js';
-import type { FeatureCommand } from '../agents/model/feature-codes.js';
-import type { PinAttempts } from '../agents/model/pin-attempts.js';
+import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
+import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
-import type { SeatOutcome } from '../acd/model/dispatch-types.js';
-import type { HandlingTimes } from '../acd/model/estimate-wait.js';
-import type { QueueEntry } from '../acd/model/queue-entry.js';
-import type { Seat } from '../acd/model/seat.js';
 import type { TestCallStatus, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
+import type { QueueMessage } from '../acd/model/queue-messages.js';
+import type { SeatMessage } from '../agents/model/seat-messages.js';
 
 export type PartnerMessage =
+  | QueueMessage
+  | SeatMessage
+  | LegMessage
   | { readonly kind: 'hello' }
   | { readonly kind: 'synced' }
-  /** The sender was busy with calls that are the receiver's now: all is to be told once more. */
-  | { readonly kind: 'again' }
-  /** A caller of the sender's. */
-  | { readonly kind: 'entry'; readonly entry: QueueEntry }
-  | { readonly kind: 'entryGone'; readonly callId: string }
-  /** How long calls of the department take, after one of the sender's: callers of both nodes hear the same estimate. */
-  | { readonly kind: 'handling'; readonly departmentId: string; readonly times: HandlingTimes }
-  /** A seat that the sender dispatches, for its queue and for people. */
-  | { readonly kind: 'seat'; readonly seat: Seat }
-  | {
-      readonly kind: 'seatState';
-      readonly seatId: string;
-      readonly state: CallTakerState;
-      /** Of the service address with which the seat goes. */
-      readonly generation: number;
-    }
-  /** What is registered at the sender, whoever dispatches the seat. */
-  | { readonly kind: 'bindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
-  /** What was registered at the receiver, should it have forgotten: its live state does not outlive a power cut. */
-  | { readonly kind: 'yourBindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
-  /** A call of the sender's at a seat that the receiver dispatches. */
-  | { readonly kind: 'seatBusy'; readonly seatId: string; readonly callId: string }
-  | {
-      readonly kind: 'seatFree';
-      readonly seatId: string;
-      readonly callId: string;
-      readonly needsWrapUp: boolean;
-    }
-  /** All seats that ring for calls of the sender's, for the lamps of the receiver's phones. */
-  | { readonly kind: 'ringing'; readonly seatIds: readonly string[] }
-  /** All seats whose phones are in a call to the sender itself, such as `*13`. */
-  | { readonly kind: 'dialling'; readonly seatIds: readonly string[] }
-  /** Of a person or of a seat (pin-lockout.ts), wherever they were made. */
-  | { readonly kind: 'pinAttempts'; readonly id: string; readonly attempts: PinAttempts }
   /** A caller of the sender's who has no answer to his INVITE yet: should it come here, it is this call. */
   | { readonly kind: 'unanswered'; readonly callId: string; readonly sipCallId: string }
   /** He has one, or is gone. */
   | { readonly kind: 'answered'; readonly callId: string }
-  /** A seat of the sender's is free for the receiver's caller, and what came of it. */
-  | { readonly kind: 'askPartner'; readonly callId: string; readonly seatId: string }
-  | { readonly kind: 'turnDown'; readonly callId: string; readonly seatId: string }
-  | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome }
   /** Dialled at the sender by whoever sits at a seat of the receiver's. */
   | {
       readonly kind: 'command';
@@ -73,13 +33,6 @@ export type PartnerMessage =
   | { readonly kind: 'askLeg'; readonly id: number; readonly replaced: ReplacedDialog }
   /** @property given absent: there is nobody */
   | { readonly kind: 'givenLeg'; readonly id: number; readonly given?: GivenLeg }
-  /** He has come. */
-  | { readonly kind: 'legTaken'; readonly legId: string }
-  /**
-   * A party of a call that has gone to the receiver with its address. His dialog belonged to the other address, by which alone
-   * his phone could be reached.
-   */
-  | { readonly kind: 'strayLeg'; readonly legId: string; readonly home: string; readonly record: object }
   /** The sender takes no new calls but emergencies, or takes them again. */
   | { readonly kind: 'drained'; readonly isDrained: boolean }
   /** What the sender's relay holds of the receiver's calls. */
@@ -101,12 +54,6 @@ export type PartnerMessage =
   | ({ readonly kind: 'testReturn' } & TestReturn)
   /** The last of a number over a trunk, whoever has made it: what fails again and again does so also for the next who tests. */
   | { readonly kind: 'testResult'; readonly status: TestCallStatus };
-
-/** From one queue to the other. */
-export type QueueMessage = Extract<
-  PartnerMessage,
-  { readonly kind: 'entry' | 'entryGone' | 'handling' | 'seat' | 'askPartner' | 'turnDown' | 'rang' }
->;
 
 /** About calls at the relay. */
 export type CopiesMessage = Extract<

@@ -5,20 +5,15 @@
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
-import type { FeatureCommand } from '../agents/model/feature-codes.js';
+import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
-import {
-  isUrgent,
-  readPartnerMessage,
-  type CopiesMessage,
-  type PartnerMessage,
-  type QueueMessage,
-} from './partner-messages.js';
+import { isUrgent, readPartnerMessage, type CopiesMessage, type PartnerMessage } from './partner-messages.js';
 import type { DispatchEvent, DispatchState } from '../acd/model/dispatch-types.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { SeatBook } from '../agents/seat-registry.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
+import type { QueueMessage } from '../acd/model/queue-messages.js';
 
 export interface PartnerLink {
   readonly isUp: boolean;

@@ -1,13 +1,12 @@
 /** How a seat or a number outside is reached: contacts, who is shown as calling, how long it rings, which media. */
 import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephone-number.js';
 import { writeNumber } from '../../../firmware-config/derive/dialled-forms.js';
-import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyTrunk, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { trunkUri } from '../../../firmware-config/derive/trunk-uri.js';
 import type { CallState, Target } from '../calls/model/call-types.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { Credentials } from '../ports/signalling-port.js';
 import type { RoutingDocument } from './model/routing-types.js';
-import type { SeatBook } from '../agents/seat-registry.js';
 import type { Route } from '../calls/call-session.js';
 
 /** Service addresses by their homes. */
@@ -28,7 +27,12 @@ const WORDS = {
 export interface RouteFinderOptions {
   readonly telephony: Telephony;
   readonly routing: () => Pick<RoutingDocument, 'numberPlan' | 'departments'>;
-  readonly seats: Pick<SeatBook, 'findSeat' | 'devicesOf' | 'callTakerOf' | 'isBusy'>;
+  readonly seats: {
+    findSeat(seatId: string): TelephonySeat | undefined;
+    devicesOf(seatId: string): Route['devices'];
+    callTakerOf(seatId: string): string | undefined;
+    isBusy(seatId: string): boolean;
+  };
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
 }

@@ -5,8 +5,6 @@
 import type { Log } from '../../../cluster/base/log.js';
 import { talksOn } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
-import type { CallbackDesk } from '../callbacks/callback-service.js';
-import type { CallObserver } from '../call-control.js';
 import type { LocalTime } from './model/business-hours.js';
 import { findOpen } from './model/decide-route.js';
 import { decideTrigger, type TriggerDecision, type TriggerInput } from './model/decide-trigger.js';
@@ -24,8 +22,12 @@ export interface TriggersOptions {
   readonly isExpected: (callId: string) => boolean;
   /** Whoever sits there is there for emergencies. */
   readonly takesEmergencies: (seatId: string) => boolean;
-  readonly callbacks: Pick<CallbackDesk, 'canKeep'>;
-  readonly observer: Pick<CallObserver, 'onTrigger' | 'onUndone'>;
+  readonly callbacks: { canKeep(state: CallState): boolean };
+  readonly observer: {
+    /** Records a trigger and returns the ID of the record. */
+    onTrigger(callId: string, input: TriggerInput, decision: TriggerDecision, outcome: string): string;
+    onUndone(triggerId: string): void;
+  };
   readonly log: Log;
 }
 

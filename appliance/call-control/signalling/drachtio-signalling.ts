@@ -10,7 +10,6 @@
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { EarlyMedia } from '../calls/model/call-types.js';
 import type {
   LegEvent,
   Notice,
@@ -23,6 +22,7 @@ import type {
   SignallingListener,
   SignallingPort,
   Source,
+  EarlyMedia,
 } from '../ports/signalling-port.js';
 import {
   adoptDialogs,

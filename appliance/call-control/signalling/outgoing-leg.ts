@@ -1,7 +1,6 @@
 /** An INVITE of ours that may become a dialog: to several devices at once, to the contacts of each one after another. */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { EarlyMedia } from '../calls/model/call-types.js';
-import type { OutgoingCall } from '../ports/signalling-port.js';
+import type { OutgoingCall, EarlyMedia } from '../ports/signalling-port.js';
 import { EngineGone, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { asUser, displayName, sdpIn, userOf } from './sip-values.js';

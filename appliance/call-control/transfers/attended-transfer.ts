@@ -7,9 +7,18 @@ import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConsultedLeg, Leg } from '../calls/model/call-types.js';
 import type { ReplacedDialog, SignallingPort } from '../ports/signalling-port.js';
-import type { Partner } from '../replication/partner-sync.js';
 import type { RunningCall } from '../calls/call-session.js';
 import type { SeatBook } from '../agents/seat-registry.js';
+
+/** Notifications to the partner node about a leg that moves between the nodes. */
+export type LegMessage =
+  /** He has come. */
+  | { readonly kind: 'legTaken'; readonly legId: string }
+  /**
+   * A party of a call that has gone to the receiver with its address. His dialog belonged to the other address, by which alone
+   * his phone could be reached.
+   */
+  | { readonly kind: 'strayLeg'; readonly legId: string; readonly home: string; readonly record: object };
 
 /** A party of one node for a call of the other. */
 export interface GivenLeg extends ConsultedLeg {
@@ -22,7 +31,11 @@ export interface AttendedTransfersOptions {
     SignallingPort,
     'end' | 'findReplaced' | 'giveLeg' | 'notifyReferral' | 'readLeg' | 'takeLeg'
   >;
-  readonly partner: Pick<Partner, 'askLeg' | 'isUp' | 'tell'>;
+  readonly partner: {
+    readonly isUp: boolean;
+    askLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined>;
+    tell(message: LegMessage): void;
+  };
   readonly seats: Pick<SeatBook, 'callBegan' | 'callEnded'>;
   readonly findCall: (legId: string) => RunningCall | undefined;
   readonly ownLeg: (legId: string, call: RunningCall) => void;

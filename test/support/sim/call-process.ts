@@ -1,6 +1,6 @@
 /** Call control of one node with everything of the product that decides, in the order of appliance/call-control/main.ts. */
 import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
-import { CallControl, type CallObserver } from '../../../appliance/call-control/call-control.js';
+import { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
 import { closeLeftOver, restoreFacts } from '../../../appliance/call-control/failover/restart-recovery.js';
@@ -14,6 +14,7 @@ import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-set
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import type { ProcessClock } from './process-clock.js';
 import type { SignallingModel } from './sip-model.js';
+import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'simulation', level: 'silent' });
 const LOOK_EVERY_MS = 50;

@@ -2,7 +2,7 @@
  * A site of two nodes on one fake clock: who holds the addresses, live state, SIP and the link between the call controls
  * are models, everything that decides about calls is the product's own. Faults are done to it from outside.
  */
-import type { CallControl, CallObserver } from '../../../appliance/call-control/call-control.js';
+import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
@@ -20,6 +20,7 @@ import {
   type SipNetwork,
 } from './sip-model.js';
 import { SimulatedNode, stepPair } from './vrrp-model.js';
+import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
 
 export const NODES = ['a', 'b'] as const;
 export type NodeId = (typeof NODES)[number];

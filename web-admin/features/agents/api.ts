@@ -24,7 +24,7 @@ const callTakerParams = Type.Object(
   strict,
 );
 
-/** As it is dialled at the phone (appliance/call-control/agents/model/feature-codes.ts). */
+/** As it is dialled at the phone (appliance/call-control/routing/model/feature-codes.ts). */
 const SeatCommand = Type.Union(
   [
     Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),

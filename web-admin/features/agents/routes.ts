@@ -46,7 +46,7 @@ function addPeople(book: RouteBook, { orders, identity, live }: RouteParts): voi
 
 type SeatCommand = Body<'POST /api/seat'>;
 
-/** The numbers that would be dialled behind the code (appliance/call-control/agents/model/feature-codes.ts). */
+/** The numbers that would be dialled behind the code (appliance/call-control/routing/model/feature-codes.ts). */
 function numbersOf(command: SeatCommand, callTakerId: string): readonly string[] {
   switch (command.kind) {
     case 'login':

@@ -1,15 +1,7 @@
 /** A call that nobody talks to yet: its place in a queue, and the legs that ring for it. */
 import { talksOn, type CallDraft } from './call-draft.js';
-import type {
-  CallEvent,
-  EarlyMedia,
-  EndReason,
-  Leg,
-  Party,
-  Place,
-  RingingLeg,
-  Target,
-} from './call-types.js';
+import type { CallEvent, EndReason, Leg, Party, Place, RingingLeg, Target } from './call-types.js';
+import type { EarlyMedia } from '../../ports/signalling-port.js';
 
 /** Relay failures in a row after which a call is given up. */
 const JOINS_FAILED_MAX = 3;

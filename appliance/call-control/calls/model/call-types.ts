@@ -1,4 +1,5 @@
 /** One telephone call: its parties, what can happen to it, and what it wants done. All is data, as JSON. */
+import type { EarlyMedia } from '../../ports/signalling-port.js';
 
 export type Party =
   /**
@@ -54,13 +55,6 @@ export interface Place {
   readonly movedFrom?: Pick<Place, 'departmentId' | 'priority' | 'skills'> | undefined;
   /** He was to be called back, and has called again before that: he still is, unless somebody answers him now. */
   readonly isPromised?: true;
-}
-
-/** What the other side says before it answers: its ringing tone, or why nobody can be reached (RFC 3960). */
-export interface EarlyMedia {
-  /** 183 or 180: with the latter a phone may ring by itself. */
-  readonly status: number;
-  readonly sdp: string;
 }
 
 export type CallDirection = 'inbound' | 'internal' | 'outbound';

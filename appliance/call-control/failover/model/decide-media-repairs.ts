@@ -4,7 +4,7 @@
  *
  * What is wrong at one look may be on its way: only what is wrong at two in a row is put right.
  */
-import type { RelaySessions } from '../../media/relay-sessions.js';
+import type { RelaySessions } from '../../media/model/relay-sessions.js';
 
 /** What was wrong at the last look. */
 export interface MediaDoubts {

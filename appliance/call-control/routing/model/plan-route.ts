@@ -2,11 +2,11 @@
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '../../../../firmware-config/schema/telephony.js';
 import type { CallEvent, Place, Target } from '../../calls/model/call-types.js';
-import { findFeatureCommand, isCode, type FeatureCommand } from '../../agents/model/feature-codes.js';
+import { findFeatureCommand, isCode, type FeatureCommand } from './feature-codes.js';
 import type { LocalTime } from './business-hours.js';
 import { decideNamedRoute, decideOutbound, decideRoute, findOpen } from './decide-route.js';
 import type { Reason, RoutingDocument } from './routing-types.js';
-import type { Peer } from '../../inbound/caller-identification.js';
+import type { Peer } from './peer.js';
 
 export interface RouteQuestion {
   readonly telephony: Telephony;

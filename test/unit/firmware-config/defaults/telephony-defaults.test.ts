@@ -1,4 +1,4 @@
-import { DEFAULT_FEATURE_CODES } from '../../../../appliance/call-control/agents/model/feature-codes.js';
+import { DEFAULT_FEATURE_CODES } from '../../../../appliance/call-control/routing/model/feature-codes.js';
 import { DEFAULT_PIN_RULES } from '../../../../appliance/call-control/agents/model/pin-attempts.js';
 import {
   DEFAULT_DISPATCH,

@@ -1,9 +1,8 @@
 import { openSeat } from '../../../../../appliance/call-control/agents/model/agent-state.js';
 import type { PartnerMessage } from '../../../../../appliance/call-control/replication/partner-messages.js';
-import { readSeat } from '../../../../../appliance/call-control/replication/model/decode-live-state.js';
+import { readSeat } from '../../../../../appliance/call-control/replication/model/decode-live-records.js';
 import {
   SeatBook,
-  type KeptSeat,
   type SeatBookOptions,
 } from '../../../../../appliance/call-control/agents/seat-registry.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
@@ -13,6 +12,7 @@ import { examplePin } from '../../../../../firmware-config/defaults/example-tele
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
 import { assert, spec } from '../../../../support/spec.js';
+import type { KeptSeat } from '../../../../../appliance/call-control/agents/model/stored-seat.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 /** Of node b. */

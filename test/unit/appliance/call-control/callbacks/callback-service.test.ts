@@ -1,7 +1,4 @@
-import {
-  CallbackDesk,
-  type CallbackNote,
-} from '../../../../../appliance/call-control/callbacks/callback-service.js';
+import { CallbackDesk } from '../../../../../appliance/call-control/callbacks/callback-service.js';
 import type {
   CallState,
   Party,
@@ -13,6 +10,7 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { settings } from '../acd/model/queue-bench.js';
+import type { CallbackNote } from '../../../../../appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;

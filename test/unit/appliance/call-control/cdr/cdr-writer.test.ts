@@ -3,12 +3,12 @@ import {
   nextCallState,
   openCall,
 } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import type { CallbackNote } from '../../../../../appliance/call-control/callbacks/callback-service.js';
 import { CallRecords } from '../../../../../appliance/call-control/cdr/cdr-writer.js';
 import { moveTimes } from '../../../../../appliance/call-control/calls/model/clock-offset.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { FakeCallRecords } from '../../../../support/fakes/fake-call-records.js';
 import { assert, spec } from '../../../../support/spec.js';
+import type { CallbackNote } from '../../../../../appliance/call-control/cdr/call-observer.js';
 
 const URGENT = {
   departmentId: 'emergency',

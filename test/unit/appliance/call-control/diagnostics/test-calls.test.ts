@@ -1,5 +1,4 @@
 import type { IncomingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import type { Peer } from '../../../../../appliance/call-control/inbound/caller-identification.js';
 import {
   TestCalls,
   type TonePartyPort,
@@ -10,6 +9,7 @@ import { exampleSite } from '../../../../../firmware-config/defaults/example-sit
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
 import { assert, spec } from '../../../../support/spec.js';
+import type { Peer } from '../../../../../appliance/call-control/routing/model/peer.js';
 
 const NUMBER = '+861065129120';
 const { telephony: calm, routing } = parseExampleCalls(parseSite(exampleSite()));

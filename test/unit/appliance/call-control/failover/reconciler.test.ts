@@ -1,4 +1,4 @@
-import type { RelaySessions } from '../../../../../appliance/call-control/media/relay-sessions.js';
+import type { RelaySessions } from '../../../../../appliance/call-control/media/model/relay-sessions.js';
 import type { PartnerMessage } from '../../../../../appliance/call-control/replication/partner-messages.js';
 import { Reconciler } from '../../../../../appliance/call-control/failover/reconciler.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';

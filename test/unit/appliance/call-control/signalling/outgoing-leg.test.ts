@@ -1,6 +1,8 @@
 import { EventEmitter } from 'node:events';
-import type { EarlyMedia } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import type { OutgoingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
+import type {
+  OutgoingCall,
+  EarlyMedia,
+} from '../../../../../appliance/call-control/ports/signalling-port.js';
 import { OutgoingLeg } from '../../../../../appliance/call-control/signalling/outgoing-leg.js';
 import type {
   SrfApi,

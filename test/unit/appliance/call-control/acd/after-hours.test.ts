@@ -1,5 +1,5 @@
 import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { ClosingTime } from '../../../../../appliance/call-control/routing/after-hours.js';
+import { ClosingTime } from '../../../../../appliance/call-control/acd/after-hours.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';

@@ -3,10 +3,10 @@
  * more: whoever stands in for the department has him, or he hears that it is closed.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { planClosing } from './model/plan-route.js';
+import { planClosing } from '../routing/model/plan-route.js';
 import type { DispatchState } from '../acd/model/dispatch-types.js';
-import type { LocalTime } from './model/business-hours.js';
-import type { RoutingDocument } from './model/routing-types.js';
+import type { LocalTime } from '../routing/model/business-hours.js';
+import type { RoutingDocument } from '../routing/model/routing-types.js';
 import type { RunningCall } from '../calls/call-session.js';
 
 export interface ClosingTimeOptions {

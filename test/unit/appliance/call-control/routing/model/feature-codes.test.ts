@@ -2,7 +2,7 @@ import {
   DEFAULT_FEATURE_CODES,
   findFeatureCommand,
   withoutPin,
-} from '../../../../../../appliance/call-control/agents/model/feature-codes.js';
+} from '../../../../../../appliance/call-control/routing/model/feature-codes.js';
 import {
   afterPin,
   DEFAULT_PIN_RULES,

@@ -17,7 +17,7 @@ import type {
   RingingLeg,
 } from '../../calls/model/call-types.js';
 import { openEntry, type NewEntry, type QueueEntry } from '../../acd/model/queue-entry.js';
-import type { KeptSeat } from '../../agents/seat-registry.js';
+import type { KeptSeat } from '../../agents/model/stored-seat.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -3,7 +3,7 @@ import {
   readCall,
   readQueueEntry,
   readSeat,
-} from '../../../../../../appliance/call-control/replication/model/decode-live-state.js';
+} from '../../../../../../appliance/call-control/replication/model/decode-live-records.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;

@@ -1,0 +1,6 @@
+/** The identified source of an incoming call. */
+import type { TelephonySeat, TelephonyTrunk } from '../../../../firmware-config/schema/telephony.js';
+
+export type Peer =
+  | { readonly kind: 'seat'; readonly seat: TelephonySeat }
+  | { readonly kind: 'trunk'; readonly trunk: TelephonyTrunk };
