@@ -32,12 +32,10 @@ function hospital(): string {
   const people = HOUSE_PEOPLE.map(({ name, displayName, password }, index) =>
     entry(dnOf(index), [
       ['objectClass', 'inetOrgPerson'],
-      ...([
-        ['uid', name],
-        ['cn', displayName],
-        ['sn', displayName],
-        ['userPassword', password],
-      ] as const),
+      ['uid', name],
+      ['cn', displayName],
+      ['sn', displayName],
+      ['userPassword', password],
     ]),
   );
   const groups = HOUSE_GROUPS.map(({ group, members }) =>

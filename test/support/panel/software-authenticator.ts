@@ -67,11 +67,9 @@ export class SoftwareAuthenticator {
     const { x = '', y = '' } = this.#publicKey.export({ format: 'jwk' });
     const bytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64url'));
     const key = new Map<number, unknown>([
-      ...([
-        [1, 2],
-        [3, -7],
-        [-1, 1],
-      ] as const),
+      [1, 2],
+      [3, -7],
+      [-1, 1],
       [-2, bytes(x)],
       [-3, bytes(y)],
     ]);

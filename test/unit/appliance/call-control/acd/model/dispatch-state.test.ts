@@ -6,11 +6,14 @@ import { department, QueueBench, settings, START_MS } from './queue-bench.js';
 
 spec('a place whose caller is called back', (it) => {
   const callback = {
-    ...({ number: '1', trunkId: 't', reason: 'asked', ofCallId: 'c0' } as const),
+    number: '1',
+    trunkId: 't',
+    reason: 'asked',
+    ofCallId: 'c0',
     home: 'a',
     attempts: 0,
     dueWallMs: START_MS + 5000,
-  };
+  } as const;
 
   it('is served in its turn, but not before it is due', () => {
     const bench = new QueueBench();
