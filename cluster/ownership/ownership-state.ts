@@ -35,7 +35,7 @@
  * Every state but Yielding falls back to Other when VRRP says that we are not master; Leaving first waits for the
  * partner's claim.
  */
-import type { OwnershipClaim } from './ownership-fact.js';
+import type { OwnershipClaim } from './ownership-record.js';
 
 export type OwnershipStateName =
   | 'Other'
@@ -234,8 +234,16 @@ function to(
   const move = moveId === undefined ? {} : { moveId };
   const planned = name === 'Settled' && moment.state.isPlanned ? { isPlanned: true as const } : {};
   const state = {
-    ...{ name, sinceMs: moment.nowMs, generation, holder, yields, yieldsAnswered, ownedFrom, cutOffIn },
-    ...{ ...move, ...planned },
+    name,
+    sinceMs: moment.nowMs,
+    generation,
+    holder,
+    yields,
+    yieldsAnswered,
+    ownedFrom,
+    cutOffIn,
+    ...move,
+    ...planned,
   };
   return { state, effects };
 }

@@ -3,8 +3,8 @@
  * it rings, and whether both hear each other. Each trial is ten callers within a second on each rung.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { staffSeat, withBenchBox } from '../support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '../support/box/hearing.js';
 import { largeHospital, largeSeats } from '../support/box/large-hospital.js';
@@ -118,8 +118,12 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(SEATS * 2, SEATS), async (box, phones, trunk) => {
     for (const [index, [node, address]] of Object.entries(CARRIERS).entries())
       await trunk.open({
-        ...{ agent: `carrier-${node}`, address: '10.77.0.20', port: 5060 + index * 10, hz: CARRIER_HZ },
-        ...{ server: { address, port: 5060 }, policy: { kind: 'answer', afterMs: 0 } },
+        agent: `carrier-${node}`,
+        address: '10.77.0.20',
+        port: 5060 + index * 10,
+        hz: CARRIER_HZ,
+        server: { address, port: 5060 },
+        policy: { kind: 'answer', afterMs: 0 },
       });
     const staff = async (node: string, address: string): Promise<void> => {
       const seats = largeSeats(SEATS * 2).filter((seat) => seat.node === node);

@@ -2,7 +2,7 @@
 import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
-import { OidcSignIn } from '../../web-admin/identity/oidc-sign-in.js';
+import { OidcSignIn } from '../../web-admin/auth/oidc-sign-in.js';
 import { PANEL_URL, startOidcHouse } from '../support/panel/oidc-house.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 
@@ -20,7 +20,11 @@ spec('the sign-in page of the hospital', { deadlineMs: 60_000 }, (it) => {
     ] as const) {
       const { url, pending } = await signIn.begin(PANEL_URL);
       assert.equal(await signIn.finish(await visit(url, factors), pending), {
-        ...{ from: 'oidc', subject: 'person 42', name: 'sun.li', displayName: '孙丽', hasSecondFactor },
+        from: 'oidc',
+        subject: 'person 42',
+        name: 'sun.li',
+        displayName: '孙丽',
+        hasSecondFactor,
         groups: ['nurses', 'choir'],
       });
     }

@@ -6,11 +6,11 @@ import { systemRng } from '../../cluster/base/rng.js';
 import { encodeMuLaw, findTone, SAMPLES, STEP_HZ } from '../../cluster/base/tone.js';
 import { examplePassword, examplePin } from '../../firmware-config/defaults/example-telephony.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { getSpace, planBox } from '../../ops/lab/box-plan.js';
 import { inNamespace, run } from '../../ops/lab/shell.js';
-import { UaFarm } from '../../ops/lab/ua/ua-farm.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import { UaFarm } from '../../ops/softphone/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { WAV_RATE } from '../../ops/prompts/wav.js';
 import { findClosedRecords, queryStore, type Rows } from '../support/box/store-query.js';
 import { openOffice } from '../support/box/office-lan.js';
@@ -73,7 +73,9 @@ class Softphone {
       'ctrl_tcp_listen 127.0.0.1:4444',
       'module_path /usr/lib/baresip/modules',
       ...modules,
-      ...['module_tmp account.so', 'module_app menu.so', 'module_app ctrl_tcp.so'],
+      'module_tmp account.so',
+      'module_app menu.so',
+      'module_app ctrl_tcp.so',
     ]);
     const account = `<sip:${extension}@${REGISTRAR}${transport}>;auth_pass=${examplePassword(extension)}`;
     file('accounts', [`${account};answermode=auto;regint=60;audio_codecs=${codec}${more}`]);

@@ -1,7 +1,7 @@
 /** Orders for a real rtpengine that is busy, stands still or dies. */
-import { DEADLINE_MS } from '../../appliance/media/ng-connection.js';
-import { NgPool } from '../../appliance/media/ng-pool.js';
-import { RtpengineMedia } from '../../appliance/media/rtpengine-media.js';
+import { DEADLINE_MS } from '../../appliance/call-control/media/ng-connection.js';
+import { NgPool } from '../../appliance/call-control/media/ng-pool.js';
+import { RtpengineMedia } from '../../appliance/call-control/media/rtpengine-media.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { openLog } from '../../cluster/base/log.js';
@@ -71,8 +71,14 @@ spec('orders for the relay', { deadlineMs: 40_000 }, (it) => {
   it('that were given up, and questions after its health, do not keep it busy when it goes on', async (t) => {
     const { relay } = await open(t);
     const media = new RtpengineMedia({
-      ...{ url: relay.url, loopback: 'lo', interfaceOf: () => 'lo', dtmfPort: 0, clock, log },
-      ...{ readCopy: () => Promise.resolve(false), onEvent: () => undefined },
+      url: relay.url,
+      loopback: 'lo',
+      interfaceOf: () => 'lo',
+      dtmfPort: 0,
+      clock,
+      log,
+      readCopy: () => Promise.resolve(false),
+      onEvent: () => undefined,
     });
     const probe = rtpengineProbe(Number(new URL(relay.url).port));
     const ask = async (): Promise<readonly string[]> =>

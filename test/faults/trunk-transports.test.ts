@@ -5,8 +5,8 @@
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallDocuments } from '../../firmware-config/render/render-node.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '../support/box/test-box.js';
@@ -36,7 +36,9 @@ function documents(passwordFile: string): CallDocuments {
   const site = parseSite(exampleSite());
   const example = parseExampleCalls(site, true);
   const outbound = TRUNK_IDS.map((id) => ({
-    ...{ id, number: `+86${WAYS[id].areaCode}*`, trunkIds: [id] },
+    id,
+    number: `+86${WAYS[id].areaCode}*`,
+    trunkIds: [id],
   }));
   const routing = { ...example.routing, outbound };
   const telephony = exampleTelephony() as { readonly trunks: readonly [object] };
@@ -86,7 +88,10 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
       const { transport: protocol, port } = WAYS[agent];
       const server = { address: SERVICE_ADDRESSES.a, port: protocol === 'tls' ? 5061 : 5060 };
       return lab.openCarrier({
-        ...{ agent, protocol, port, server },
+        agent,
+        protocol,
+        port,
+        server,
         certificate: agent === 'stranger' ? selfSigned(CARRIERS) : certificate,
         ...(agent === 'registered' ? { subscriber: { ...ACCOUNT, expiresSeconds: 60 } } : {}),
       });

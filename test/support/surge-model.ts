@@ -1,16 +1,16 @@
 /**
- * Far more people call than can be served: the queues of one or two nodes, as they run in the product (dispatcher.ts), on a
+ * Far more people call than can be served: the queues of one or two nodes, as they run in the product (acd.ts), on a
  * fake clock. Seats answer at once and talk for exponential times; callers and the partner's messages take no time.
  */
-import { Dispatcher } from '../../appliance/dispatcher.js';
-import { eventOf } from '../../appliance/partner.js';
+import { Dispatcher } from '../../appliance/call-control/acd/acd.js';
+import { eventOf } from '../../appliance/call-control/replication/partner-sync.js';
 import {
   DEFAULT_DISPATCH,
   type DepartmentSettings,
   type DispatchSettings,
-} from '../../appliance/queue/dispatch-settings.js';
-import type { DispatchEffect } from '../../appliance/queue/dispatch-types.js';
-import type { SeatState } from '../../appliance/queue/seat.js';
+} from '../../appliance/call-control/acd/model/dispatch-settings.js';
+import type { DispatchEffect } from '../../appliance/call-control/acd/model/dispatch-types.js';
+import type { SeatState } from '../../appliance/call-control/acd/model/seat.js';
 import { FakeClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { Rng } from '../../cluster/base/rng.js';
@@ -46,8 +46,11 @@ function settingsOf(reserve: number): DispatchSettings {
   const department: DepartmentSettings = {
     departmentId: DEPARTMENT,
     strategy: 'longestIdle',
-    ...{ ringMs: FOR_EVER_MS, maxWaitMs: FOR_EVER_MS },
-    ...{ overflowTo: undefined, callbackAfterMs: undefined, announceEveryMs: undefined },
+    ringMs: FOR_EVER_MS,
+    maxWaitMs: FOR_EVER_MS,
+    overflowTo: undefined,
+    callbackAfterMs: undefined,
+    announceEveryMs: undefined,
   };
   const departments = { [DEPARTMENT]: department };
   return { ...DEFAULT_DISPATCH, ...never, strandedTo: DEPARTMENT, reserve, departments };
@@ -85,7 +88,10 @@ export class SurgeModel {
     const partner = (): Dispatcher | undefined =>
       this.#queues.get(this.#rules.nodes.find((one) => one !== node) ?? '');
     return new Dispatcher({
-      ...{ node, settings: settingsOf(this.#rules.reserve), clock: this.#clock, log: LOG },
+      node,
+      settings: settingsOf(this.#rules.reserve),
+      clock: this.#clock,
+      log: LOG,
       facts: { put: () => undefined, remove: () => undefined },
       onTell: (message) => partner()?.apply(eventOf(message)),
       onEffect: (effect) => {
@@ -141,8 +147,15 @@ export class SurgeModel {
     const { nodes } = this.#rules;
     const dispatchNode = nodes[Number(seatId) % nodes.length] ?? nodes[0];
     const seat = {
-      ...{ seatId, state, callTakerId: seatId, reason: undefined, dispatchNode },
-      ...{ departmentIds: [DEPARTMENT], skills: {}, takesEmergencies: true, isReachable: true },
+      seatId,
+      state,
+      callTakerId: seatId,
+      reason: undefined,
+      dispatchNode,
+      departmentIds: [DEPARTMENT],
+      skills: {},
+      takesEmergencies: true,
+      isReachable: true,
     };
     this.#queues.get(dispatchNode)?.apply({ kind: 'seatChanged', seat });
   }

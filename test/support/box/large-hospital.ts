@@ -2,11 +2,11 @@
 import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../firmware-config/parse-routing.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/parse-telephony.js';
+import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import { hashPin, makeHa1 } from '../../../firmware-config/telephony-secrets.js';
+import { hashPin, makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
 import type { SiteNodeId } from './test-box.js';
 
 export interface LargeSeat {
@@ -35,13 +35,22 @@ export function largeHospital(count: number, emergencySeats: number, more: objec
   const base = exampleTelephony() as { readonly realm: string };
   const pinHash = hashPin(PIN, Buffer.alloc(16, 7), COST);
   const seats = largeSeats(count).map(({ extension, node }, index) => ({
-    ...{ id: `seat-${extension}`, extension, user: extension, media: 'rtp', skills: [], dispatchNode: node },
+    id: `seat-${extension}`,
+    extension,
+    user: extension,
+    media: 'rtp',
+    skills: [],
+    dispatchNode: node,
     ha1: makeHa1(extension, base.realm, PASSWORD),
     departments: ['reception', 'emergency'],
     takesEmergencies: index < emergencySeats * 2,
   }));
   const callTakers = largeSeats(count).map(({ callTaker }) => ({
-    ...{ id: callTaker, name: `Call-taker ${callTaker}`, pinHash, departments: [], skills: [] },
+    id: callTaker,
+    name: `Call-taker ${callTaker}`,
+    pinHash,
+    departments: [],
+    skills: [],
   }));
   const telephony = { ...base, seats, callTakers, wrapUpMs: 0, testCallsEverySeconds: 0, ...more };
   return { routing, telephony: parseTelephony(telephony, { routing, site: parseSite(exampleSite()) }) };

@@ -1,6 +1,11 @@
 /** The live picture of a hospital in its ordinary night, for pages that are tried without a site. */
-import type { Directory } from '../../../web-admin/live/directory.js';
-import type { Alarm, LivePicture, PictureNode, PictureSeat } from '../../../web-admin/live/picture.js';
+import type { Directory } from '../../../web-admin/site-state/directory.js';
+import type {
+  Alarm,
+  LivePicture,
+  PictureNode,
+  PictureSeat,
+} from '../../../web-admin/site-state/site-snapshot.js';
 
 const DEPARTMENTS = [
   ['emergency', '急诊', 'Emergency'],
@@ -15,51 +20,82 @@ const SEATS = ['8001', '8002', '8003'];
 export const EXAMPLE_DIRECTORY: Directory = {
   departments: DEPARTMENTS.map(([id, zh, en]) => ({ id, names: { zh, en } })),
   seats: SEATS.map((extension) => ({
-    ...{ id: `seat-${extension}`, extension, departments: ['reception'], skills: [] },
-    ...{ takesEmergencies: false, revision: '1' },
+    id: `seat-${extension}`,
+    extension,
+    departments: ['reception'],
+    skills: [],
+    takesEmergencies: false,
+    revision: '1',
   })),
   callTakers: [
     ['1001', '王芳'],
     ['1002', '李娜'],
   ].map(([id = '', name = '']) => ({
-    ...{ id, name, departments: ['reception'], skills: [], language: 'zh-CN', revision: '1' },
+    id,
+    name,
+    departments: ['reception'],
+    skills: [],
+    language: 'zh-CN',
+    revision: '1',
   })),
-  ...{ trunks: [], reasons: [], dispositions: [] },
+  trunks: [],
+  reasons: [],
+  dispositions: [],
   hospital: { zh: '示范市第一人民医院', en: 'First People’s Hospital of the Example City' },
 };
 
 function exampleNode(nodeId: string, place: string, serviceAddress: string): PictureNode {
   return {
-    ...{ nodeId, place, role: 'full', address: serviceAddress, serviceAddress, state: 'fresh' },
-    ...{ seenWallMs: 0, sentence: '', serviceAddresses: [], isControlReachable: true },
+    nodeId,
+    place,
+    role: 'full',
+    address: serviceAddress,
+    serviceAddress,
+    state: 'fresh',
+    seenWallMs: 0,
+    sentence: '',
+    serviceAddresses: [],
+    isControlReachable: true,
     daemons: ['rqlited', 'redis-partner'].map((name) => ({ name, state: 'up' })),
-    ...{ isMediaReachable: true, isEngineReachable: true, calls: 3, opened: 40, backlog: 0, backlogAgeMs: 0 },
-    ...{ isStoreReachable: true, isLinked: true, aloneSinceWallMs: null, unheldSinceWallMs: null },
-    ...{ islandSinceWallMs: null, isFenced: false, isDraining: false, isOverloaded: false, reconciled: [] },
-    ...{
-      clockAheadMs: 0,
-      routingVersion: 1,
-      routingRefused: null,
-      promptsAwaited: [],
-      disk: null,
-      certificates: [],
-    },
+    isMediaReachable: true,
+    isEngineReachable: true,
+    calls: 3,
+    opened: 40,
+    backlog: 0,
+    backlogAgeMs: 0,
+    isStoreReachable: true,
+    isLinked: true,
+    aloneSinceWallMs: null,
+    unheldSinceWallMs: null,
+    islandSinceWallMs: null,
+    isFenced: false,
+    isDraining: false,
+    isOverloaded: false,
+    reconciled: [],
+    clockAheadMs: 0,
+    routingVersion: 1,
+    routingRefused: null,
+    promptsAwaited: [],
+    disk: null,
+    certificates: [],
   };
 }
 
 /** @param isIn call-taker by the extension of the phone where he is logged in */
 export function exampleSeats(isIn: Readonly<Record<string, string>> = {}): readonly PictureSeat[] {
   return SEATS.map((extension) => ({
-    ...{ seatId: `seat-${extension}`, extension, callTakerId: isIn[extension] ?? null, reason: null },
-    ...{ state: extension in isIn ? 'ready' : 'loggedOut', departmentIds: ['reception'] },
-    ...{
-      takesEmergencies: false,
-      isReachable: true,
-      isLeaving: false,
-      hasCallToNote: false,
-      awaySinceWallMs: null,
-      node: 'a',
-    },
+    seatId: `seat-${extension}`,
+    extension,
+    callTakerId: isIn[extension] ?? null,
+    reason: null,
+    state: extension in isIn ? 'ready' : 'loggedOut',
+    departmentIds: ['reception'],
+    takesEmergencies: false,
+    isReachable: true,
+    isLeaving: false,
+    hasCallToNote: false,
+    awaySinceWallMs: null,
+    node: 'a',
   }));
 }
 
@@ -83,14 +119,30 @@ export function examplePicture(atWallMs: number, changes: Partial<LivePicture> =
     exampleNode('d', 'dr', '10.78.0.11'),
   ];
   return {
-    ...{ atWallMs, node: 'a', nodes, takeovers: [], calls: [], trunks: [], tests: [], approvals: [] },
+    atWallMs,
+    node: 'a',
+    nodes,
+    takeovers: [],
+    calls: [],
+    trunks: [],
+    tests: [],
+    approvals: [],
     addresses: nodes.map(({ nodeId, address }) => ({
-      ...{ home: nodeId, address, holder: nodeId, generation: 1 },
+      home: nodeId,
+      address,
+      holder: nodeId,
+      generation: 1,
     })),
     seats: exampleSeats(),
     queues: DEPARTMENTS.map(([departmentId]) => ({
-      ...{ departmentId, waiting: 0, emergencies: 0, callbacks: 0, oldestWallMs: null },
-      ...{ seatsReady: 1, seatsTalking: 2, seatsIn: 3 },
+      departmentId,
+      waiting: 0,
+      emergencies: 0,
+      callbacks: 0,
+      oldestWallMs: null,
+      seatsReady: 1,
+      seatsTalking: 2,
+      seatsIn: 3,
     })),
     emergencies: { waiting: 0, talking: 0, oldestWallMs: null },
     alarms: [],

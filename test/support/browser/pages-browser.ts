@@ -1,11 +1,11 @@
 /**
  * The pages in a real browser before a panel in memory: what a test needs of the site it says itself, and it begins
- * within seconds. What people do with a whole site is tried in panel.test.ts.
+ * within seconds. What people do with a whole site is tried in browser-panel.test.ts.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
-import type { LivePicture } from '../../../web-admin/live/picture.js';
+import type { LivePicture } from '../../../web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { EXAMPLE_DIRECTORY, examplePicture } from './example-picture.js';

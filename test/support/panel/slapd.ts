@@ -33,12 +33,10 @@ function hospital(): string {
   const people = HOUSE_PEOPLE.map(({ name, displayName, password }, index) =>
     entry(dnOf(index), [
       ['objectClass', 'inetOrgPerson'],
-      ...([
-        ['uid', name],
-        ['cn', displayName],
-        ['sn', displayName],
-        ['userPassword', password],
-      ] as const),
+      ['uid', name],
+      ['cn', displayName],
+      ['sn', displayName],
+      ['userPassword', password],
     ]),
   );
   const groups = HOUSE_GROUPS.map(({ group, members }) =>
@@ -128,7 +126,9 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
       readerDn: READER,
       readerPasswordFile: `${folder}/reader-password`,
       peopleDn: PEOPLE,
-      ...{ nameAttribute: 'uid', displayNameAttribute: 'cn', memberAttribute: 'member' },
+      nameAttribute: 'uid',
+      displayNameAttribute: 'cn',
+      memberAttribute: 'member',
       groups: HOUSE_GROUPS.map(({ group }) => ({ group, roles: ['operations'], departments: [] })),
     },
   };

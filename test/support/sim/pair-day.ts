@@ -2,11 +2,11 @@
  * Some seconds at a hospital with two nodes: patients call, wait and talk, call-takers answer, refuse or do not hear it,
  * and things fail. Then all is healed, and whoever still waits is served.
  */
-import { openSeat } from '../../../appliance/call/call-taker-state.js';
-import type { CallControl } from '../../../appliance/call-control.js';
+import { openSeat } from '../../../appliance/call-control/agents/model/agent-state.js';
+import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { NODES, PairModel, type Cut, type NodeId } from './pair-model.js';
@@ -198,7 +198,8 @@ export class PairDay {
     this.#hardLeft = isHard ? 1 : 0;
     this.#callTakers = EXTENSIONS.map((extension) => new CallTaker(extension, this));
     this.model = new PairModel({
-      ...{ rng, documents },
+      rng,
+      documents,
       ...(disguise === undefined ? {} : { disguise }),
       findPerson: (uri) =>
         [...this.#callTakers, ...this.patients].find(({ name }) => uri.startsWith(`sip:${name}@`)),
@@ -315,8 +316,13 @@ export class PairDay {
       EXTENSIONS.map((extension) => {
         const seatId = `seat-${extension}`;
         const binding = {
-          ...{ uri: `sip:${extension}@10.77.0.100`, untilWallMs: nowWallMs + 3_600_000, instance: undefined },
-          ...{ regId: undefined, sipCallId: extension, cseq: 1, sinceWallMs: nowWallMs },
+          uri: `sip:${extension}@10.77.0.100`,
+          untilWallMs: nowWallMs + 3_600_000,
+          instance: undefined,
+          regId: undefined,
+          sipCallId: extension,
+          cseq: 1,
+          sinceWallMs: nowWallMs,
         };
         const state = {
           ...openSeat(seatId, nowWallMs),

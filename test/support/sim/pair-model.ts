@@ -2,11 +2,11 @@
  * A site of two nodes on one fake clock: who holds the addresses, live state, SIP and the link between the call controls
  * are models, everything that decides about calls is the product's own. Faults are done to it from outside.
  */
-import type { CallControl, CallObserver } from '../../../appliance/call-control.js';
+import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import type { Holding } from '../../../appliance/own-generation.js';
+import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
 import { CallProcess, type RelayModel } from './call-process.js';
 import { LinkModel } from './link-model.js';
 import { LiveStateModel } from './live-state-model.js';
@@ -20,6 +20,7 @@ import {
   type SipNetwork,
 } from './sip-model.js';
 import { SimulatedNode, stepPair } from './vrrp-model.js';
+import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
 
 export const NODES = ['a', 'b'] as const;
 export type NodeId = (typeof NODES)[number];
@@ -266,7 +267,13 @@ export class PairModel {
     const signalling = new SignallingModel(engine, clock);
     const link = this.#link;
     const process = new CallProcess({
-      ...{ node: id, partner: partner.id, clock, rng, documents, serviceAddresses: ADDRESSES, signalling },
+      node: id,
+      partner: partner.id,
+      clock,
+      rng,
+      documents,
+      serviceAddresses: ADDRESSES,
+      signalling,
       engine: {
         takeOver: (home, generation, isUntaken) =>
           engine.takeOver({ home, generation, isUntaken }, partner.liveState, clock),
@@ -279,7 +286,8 @@ export class PairModel {
           return Promise.resolve();
         },
       },
-      ...{ facts: liveState.factsOf(clock), partnerFacts: partner.liveState.replicaFactsOf(clock) },
+      facts: liveState.factsOf(clock),
+      partnerFacts: partner.liveState.replicaFactsOf(clock),
       link: {
         get isUp() {
           return link.isUp;

@@ -1,6 +1,6 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
 import type { Box } from '../../../ops/lab/box.js';
-import type { AgentOrder } from '../../../ops/lab/ua/ua-orders.js';
+import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import type { SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';

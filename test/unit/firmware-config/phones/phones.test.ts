@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
 import { examplePassword, exampleTelephony } from '../../../../firmware-config/defaults/example-telephony.js';
-import { parseSite } from '../../../../firmware-config/parse-site.js';
+import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { planPhones } from '../../../../firmware-config/phones/plan-phones.js';
 import { renderBaresip, renderYealink } from '../../../../firmware-config/phones/render-phone.js';
-import { sealDocument } from '../../../../firmware-config/sealed-document.js';
+import { sealDocument } from '../../../../firmware-config/load/sealed-config.js';
 import { parseExampleCalls } from '../../../support/example-calls.js';
 import { projectRoot } from '../../../support/project-files.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -79,8 +79,10 @@ spec('settings of desk phones', (it) => {
     const documents = [
       // As it stands in /etc/wardline.
       put('site.json', sealDocument('site', site)),
-      ...['--telephony', put('telephony.json', JSON.stringify(exampleTelephony()))],
-      ...['--routing', put('routing.json', JSON.stringify(exampleRouting))],
+      '--telephony',
+      put('telephony.json', JSON.stringify(exampleTelephony())),
+      '--routing',
+      put('routing.json', JSON.stringify(exampleRouting)),
     ];
     const program = join(projectRoot, 'dist/firmware-config/phones/phones-main.js');
     const words = [program, ...documents, '--kind', 'yealink', '--to', join(folder, 'out'), '--phones'];
