@@ -202,9 +202,11 @@ const NEEDED_FOR_CALLS = ['redis-own', 'rtpengine', 'sip-engine', 'calls'];
 /** What speaks against an address here, as long as the daemons are what is looked at. */
 function findFault(health: HealthWatch, failure: LastingFailure): string | undefined {
   const down = health.last.find(({ name, state }) => NEEDED_FOR_CALLS.includes(name) && state === 'down');
-  if (down !== undefined) return `its ${down.name} does not work`;
+  if (down !== undefined) return `its ${down.name} service is down`;
   // The partner would have given it away in vain.
-  return failure.failing === undefined ? undefined : `its ${failure.failing} has just been away for long`;
+  return failure.failing === undefined
+    ? undefined
+    : `its ${failure.failing} service has just had a long outage`;
 }
 
 /** What it looks at is opened after ownership, which is in more of a hurry when a node starts. */
@@ -217,7 +219,9 @@ function openFitness(
   const { own, clock } = parts;
   return new Fitness({
     readSelfTest: async () => {
-      const text = await live().ask('tell the self-test', (client) => client.hGet('facts/selfTest', own.id));
+      const text = await live().ask('read the self-test result', (client) =>
+        client.hGet('facts/selfTest', own.id),
+      );
       return text ?? undefined;
     },
     hasTwin: () => parts.interface.hasTwin(own.address),
@@ -282,7 +286,10 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
         }));
   const lostPaths = known
     .filter(({ isPathLost }) => isPathLost)
-    .map(({ address }) => `heartbeat path lost: the partner holds ${address} and its adverts do not arrive`);
+    .map(
+      ({ address }) =>
+        `heartbeat path lost: the partner holds ${address} but its VRRP advertisements are not arriving`,
+    );
   const alarms = [...(handOver?.alarms ?? []), ...lostPaths];
   const daemons = health.last;
   const sentence = describeNode(daemons, serviceAddresses, alarms);
@@ -297,9 +304,9 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
 }
 
 const FAILURES = {
-  notPrepared: 'the partner did not put it on its interface in time',
-  notTaken: 'the partner did not become its owner in time',
-  lost: 'this node lost it meanwhile',
+  notPrepared: 'the partner did not add the address to its interface in time',
+  notTaken: 'the partner did not take ownership in time',
+  lost: 'this node lost the address during the move',
 } as const;
 
 async function move(ownership: Ownership | null, params: RpcParams, id: string): Promise<unknown> {
@@ -307,11 +314,11 @@ async function move(ownership: Ownership | null, params: RpcParams, id: string):
   if (typeof home !== 'string') {
     throw clusterErrors.NODE_BAD_ORDER({
       field: 'home',
-      problem: 'give the node whose address shall be moved',
+      problem: 'specify the home node of the address to move',
     });
   }
   if (ownership === null)
-    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none: it has no partner' });
+    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none (this node has no partner)' });
   const how = await ownership.move(home, id);
   if (how !== 'moved') throw clusterErrors.NODE_MOVE_FAILED({ address: `of ${home}`, reason: FAILURES[how] });
   return { moved: home };
@@ -326,14 +333,14 @@ async function restart({ site, node, clock }: Parts, { service }: RpcParams): Pr
 
 async function restartRelay(parts: Parts): Promise<void> {
   const { log } = parts;
-  log.error('the media relay has stood still, and its calls are silent: it is started anew');
+  log.error('rtpengine has stalled and its calls have no audio; restarting it');
   for (let triesLeft = RESTART_TRIES; triesLeft > 0; triesLeft -= 1) {
     try {
       await restart(parts, { service: 'rtpengine' });
       return;
     } catch (error) {
       // A node that has just stood still itself takes orders late.
-      log.error({ err: error, triesLeft }, 'the media relay was not started anew');
+      log.error({ err: error, triesLeft }, 'could not restart rtpengine');
     }
   }
 }
@@ -363,7 +370,8 @@ async function keepReporting(
       await writeNodeReport(path, describe(parts, said));
       isFailing = false;
     } catch (error) {
-      if (!isFailing) log.warn({ err: error }, 'node report cannot be written, not logged again');
+      if (!isFailing)
+        log.warn({ err: error }, 'cannot write the node report; further failures are not logged');
       isFailing = true;
     }
     await clock.sleep(HEALTH_INTERVAL_MS);
@@ -383,7 +391,7 @@ async function keepCopy(parts: Parts, ownership: Ownership): Promise<never> {
   for (;;) {
     const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
     await kept.look(held).catch((error: unknown) => {
-      log.debug({ err: error }, 'live state is away, its copy stays as it is');
+      log.debug({ err: error }, 'live state is unavailable; leaving the replica unchanged');
     });
     await clock.sleep(COPY_INTERVAL_MS);
   }
@@ -447,7 +455,7 @@ async function main(): Promise<void> {
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
-  notify.ready('node service decides');
+  notify.ready('node service is ready');
   notify.startWatchdog(async () => {
     await callRpc({ path: socket, method: 'status', deadlineMs: ALIVE_MS_MAX, clock });
     return (ownership?.sinceLookMs ?? 0) < ALIVE_MS_MAX;

@@ -3,31 +3,31 @@ import { defineErrors } from '../cluster/base/errors.js';
 
 export const configErrors = defineErrors({
   CONFIG_INVALID: {
-    message: 'the {document} document has {count} problem(s):\n{list}',
-    action: 'Correct the fields named; each line says how. Nothing of the document has been applied.',
+    message: 'the {document} config has {count} problem(s):\n{list}',
+    action: 'Correct the listed fields; each line gives the fix. The config was not applied.',
     retryable: false,
   },
   CONFIG_FORGETS_CHANGES: {
     message:
-      'what was changed in the panel does not fit telephony.json, and call control would forget it:\n{list}',
+      'changes made in the panel conflict with telephony.json, and call control would discard them:\n{list}',
     action:
-      'Leave in telephony.json what is named there, change it in the panel, and take it out after that. Nothing has been written.',
+      'Keep the listed items in telephony.json, remove the references to them in the panel, and then delete them from the file. Nothing was written.',
     retryable: false,
   },
   CONFIG_CHANGED_MEANWHILE: {
-    message: 'somebody else has changed "{what}" meanwhile, or removed it',
-    action: 'Look at it as it is now and do your change again.',
+    message: '"{what}" was changed or removed by another user',
+    action: 'Reload it and make your change again.',
     retryable: false,
   },
   CONFIG_BAD_ARGUMENT: {
-    message: 'the program was started with wrong arguments: {problem}',
+    message: 'invalid arguments: {problem}',
     action:
-      'Start it with: --site <site document> --node <node document>; call control: --telephony and --routing, too',
+      'Start the program with --site <site config> --node <node config>. Call control also needs --telephony and --routing.',
     retryable: false,
   },
   CONFIG_UNREADABLE: {
-    message: 'the {document} document at {path} cannot be read: {problem}',
-    action: 'Put a JSON document there; docs/installation.md has a sample of each.',
+    message: 'the {document} config at {path} cannot be read: {problem}',
+    action: 'Put a valid JSON file at that path. docs/installation.md has a sample of each config.',
     retryable: false,
   },
 });

@@ -9,7 +9,7 @@ export const opsErrors = defineErrors({
   },
   LAB_UNKNOWN_NODE: {
     message: 'there is no node "{node}" in this box; it has {known}',
-    action: 'Name one of them.',
+    action: 'Specify one of the listed nodes.',
     retryable: false,
   },
   LAB_NODE_OFF: {
@@ -19,16 +19,16 @@ export const opsErrors = defineErrors({
   },
   LAB_NO_OWNER: {
     message: 'the service address of node {home} has no settled owner after {seconds} s; last seen: {seen}',
-    action: 'See the logs of the node services and of keepalived in the state folder of the box.',
+    action: "Check the node service and keepalived logs in the box's state folder.",
     retryable: true,
   },
   LAB_NODE_ON: {
-    message: 'node {node} is powered on already',
-    action: 'Nothing: it is what you asked for.',
+    message: 'node {node} is already powered on',
+    action: 'No action is needed.',
     retryable: false,
   },
   LAB_BOX_RUNNING: {
-    message: 'box "{box}" is there already',
+    message: 'box "{box}" is already running',
     action: 'Stop it with "npm run lab -- stop --box {box}", or give the new one another id with --box.',
     retryable: false,
   },
@@ -38,18 +38,18 @@ export const opsErrors = defineErrors({
     retryable: false,
   },
   LAB_NOT_READY: {
-    message: 'box "{box}" takes no commands: it is being started or taken down, or belongs to a test',
-    action: 'Wait until its start has shown the status table, then try again.',
+    message: 'box "{box}" is not accepting commands: it is starting, stopping or owned by a test',
+    action: 'Wait until "npm start" has printed the status table, then try again.',
     retryable: true,
   },
   LAB_LOCKED: {
-    message: 'another start of a box has held {path} for {seconds} s',
-    action: 'Look for a start that hangs, end it, and try again.',
+    message: 'another starting box has held the lock {path} for {seconds} s',
+    action: 'Find and stop the hung "npm start" process, then try again.',
     retryable: true,
   },
   LAB_FAULT_FAILED: {
     message: '{what}: {problem}',
-    action: 'See "npm run lab -- status" for how the box is now.',
+    action: 'Run "npm run lab -- status" to see the current state.',
     retryable: true,
   },
   PROMPT_BAD_WAV: {

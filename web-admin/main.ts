@@ -278,7 +278,7 @@ async function main(): Promise<void> {
   if (identity.isFirst)
     // For whoever has just set up the site; worthless from the first account on.
     process.stdout.write(
-      `no account yet: open the panel and make the first with the one-time code ${firstCode.text}\n`,
+      `no account yet: open the panel and create the first one with the one-time code ${firstCode.text}\n`,
     );
 
   const { panel: port } = site.ports;

@@ -39,8 +39,8 @@ async function main(): Promise<number> {
     clock,
   });
   await store.execute(entries.flatMap(planPanelStatements), STORE_MS_MAX);
-  const how = account.passwordHash === undefined ? 'his own password' : `the password ${password}`;
-  process.stdout.write(`${account.name} logs in with ${how} and enrols a new second factor\n`);
+  const how = account.passwordHash === undefined ? 'the existing password' : `the password ${password}`;
+  process.stdout.write(`${account.name} can log in with ${how} and must enrol in 2FA again\n`);
   return 0;
 }
 

@@ -133,7 +133,7 @@ async function addDescription(server: FastifyInstance, { settings }: PanelOption
       info: {
         title: 'Wardline',
         version: settings.version,
-        description: 'Whoever changes something sends the header x-wardline: 1.',
+        description: 'Requests that change state must send the header x-wardline: 1.',
       },
       components: { securitySchemes: SECURITY_SCHEMES },
     },

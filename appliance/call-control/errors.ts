@@ -8,13 +8,13 @@ export const applianceErrors = defineErrors({
     retryable: false,
   },
   CALLS_TEST_RUNS: {
-    message: 'another test call is under way',
-    action: 'Ask again in ten seconds.',
+    message: 'another test call is in progress',
+    action: 'Try again in ten seconds.',
     retryable: true,
   },
   CALLS_NO_SUCH_CALL: {
     message: 'there is no call {callId} on this node',
-    action: 'Look at the list of calls again: it has ended, or it is on the other node.',
+    action: 'Refresh the call list: the call has ended or is on the other node.',
     retryable: false,
   },
 });

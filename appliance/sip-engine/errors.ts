@@ -4,44 +4,46 @@ import { defineErrors } from '../../cluster/base/errors.js';
 export const sipErrors = defineErrors({
   SIP_CONFIG_INVALID: {
     message: 'the engine was not started: {count} problem(s) with its options:\n{list}',
-    action: 'Correct the options named; each line says how, and --help lists them all.',
+    action: 'Correct the listed options. Each line gives the fix, and --help lists all options.',
     retryable: false,
   },
   SIP_BAD_ORDER: {
-    message: 'the SIP engine was asked for something with a wrong field "{field}": {problem}',
-    action: 'Correct the field and ask again; nothing has been changed.',
+    message: 'invalid field "{field}" in a request to the SIP engine: {problem}',
+    action: 'Correct the field and try again. Nothing was changed.',
     retryable: false,
   },
   SIP_STALE_GENERATION: {
-    message: 'the SIP engine was told to take over {addressId} in generation {generation}, but knows {known}',
-    action: 'Ask the node service who owns the address; whoever gave this order is behind the times.',
+    message:
+      'stale takeover command for {addressId}: it has generation {generation}, but the SIP engine is at generation {known}',
+    action:
+      'Check the current owner of the address with the node service. The sender of the command has outdated ownership data.',
     retryable: false,
   },
   SIP_NO_CONTINUITY: {
-    message: 'the SIP engine cannot take over {addressId}: it was started without a store of its partner',
-    action: 'Give it `continuity` with `own` and `partner` in its configuration.',
+    message:
+      "the SIP engine cannot take over {addressId}: it was started without a replica of the partner's live state",
+    action: 'Set `continuity.own` and `continuity.partner` in the engine configuration.',
     retryable: false,
   },
   SIP_CANNOT_LISTEN: {
     message: 'cannot listen for SIP on {protocol} {address} port {port}: {reason}',
     action:
-      'End the program that has the port, or correct the address; a service address that the node does not own needs net.ipv4.ip_nonlocal_bind and net.ipv6.ip_nonlocal_bind.',
+      'Stop the process that uses the port, or correct the address. Binding to a service address that the node does not own requires net.ipv4.ip_nonlocal_bind and net.ipv6.ip_nonlocal_bind.',
     retryable: true,
   },
   SIP_BAD_CERTIFICATE: {
-    message: 'SIP over TLS cannot use its certificate: {reason}',
-    action:
-      'Put a PEM certificate with its chain and the key that belongs to it in place, and load it again.',
+    message: 'cannot load the certificate for SIP over TLS: {reason}',
+    action: 'Install a PEM certificate with its chain and the matching private key, then reload.',
     retryable: false,
   },
   SIP_BAD_KEY: {
-    message: 'the key of {field} cannot be used: {file}: {reason}',
-    action: 'Write random bytes into the file, as many as it says, and the same on both nodes.',
+    message: 'cannot load the key for {field}: {file}: {reason}',
+    action: 'Write the required number of random bytes to the file. Use the same key on both nodes.',
     retryable: false,
   },
   SIP_BAD_CREDENTIALS: {
-    message: 'the file of users for digest authentication cannot be used: {file}: {reason}',
-    action: 'Write JSON {"user": {"sha256": hex, "md5": hex}}, and send the engine a SIGHUP.',
+    message: 'cannot load the credentials file for digest authentication: {file}: {reason}',
+    action: 'Use the JSON format {"user": {"sha256": hex, "md5": hex}}, then send SIGHUP to the engine.',
     retryable: false,
   },
 });

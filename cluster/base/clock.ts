@@ -157,7 +157,8 @@ export class FakeClock implements Clock {
    */
   async advance(byMs: number): Promise<void> {
     if (!(byMs >= 0)) throw new RangeError(`time cannot advance by ${String(byMs)} ms`);
-    if (this.#isAdvancing) throw new Error('the clock is advancing already: await the advance before');
+    if (this.#isAdvancing)
+      throw new Error('the clock is already advancing: await the previous advance first');
     this.#isAdvancing = true;
     try {
       await this.#runUntil(this.#monotonicMs + byMs);

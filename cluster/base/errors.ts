@@ -88,7 +88,8 @@ function detailText(value: unknown): string {
 
 function fill(template: string, details: ErrorDetails, code: string): string {
   return template.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
-    if (!Object.hasOwn(details, name)) throw new TypeError(`${code}: its text needs the detail "${name}"`);
+    if (!Object.hasOwn(details, name))
+      throw new TypeError(`${code}: the message template requires the detail "${name}"`);
     return detailText(details[name]);
   });
 }

@@ -58,7 +58,7 @@ export function createIdSource(options: {
 }): () => string {
   const { node, clock, rng } = options;
   if (!NODE_NAME_PATTERN.test(node))
-    throw new RangeError(`"${node}" is no node name: 1 to 8 characters of a-z and 0-9`);
+    throw new RangeError(`invalid node name "${node}": use 1 to 8 characters from a-z and 0-9`);
   const nodePart = node.padEnd(NODE_LENGTH, '-');
   let timeMs = 0;
   let counter = -1;
@@ -79,7 +79,7 @@ export function createIdSource(options: {
 
 /** @returns the wall time in ms at which the id was made. @throws RangeError when it is none of ours */
 export function idTimeMs(id: string): number {
-  if (id.length !== ID_LENGTH || !ID_PATTERN.test(id)) throw new RangeError('not an id of ours');
+  if (id.length !== ID_LENGTH || !ID_PATTERN.test(id)) throw new RangeError('not a Wardline ID');
   return Array.from(id.slice(0, TIME_LENGTH)).reduce(
     (value, digit) => value * 32 + ALPHABET.indexOf(digit),
     0,

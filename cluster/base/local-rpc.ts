@@ -58,7 +58,12 @@ function asErrorBody(error: unknown): RpcErrorBody {
     return { code, message, action, retryable, ...(Array.isArray(problems) ? { problems } : {}) };
   }
   const message = error instanceof Error ? error.message : String(error);
-  return { code: 'INTERNAL', message, action: 'See the log of the process that answered.', retryable: false };
+  return {
+    code: 'INTERNAL',
+    message,
+    action: 'Check the log of the process that returned this error.',
+    retryable: false,
+  };
 }
 
 function parseRequest(line: string): { id: unknown; method: string; params: RpcParams } {

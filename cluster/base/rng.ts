@@ -18,7 +18,7 @@ function rngOver(nextWord: () => number): Rng {
   const integer = (min: number, max: number): number => {
     const span = max - min + 1;
     if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || span < 1 || span > WORD_VALUES) {
-      throw new RangeError(`no range to draw a whole number from: ${String(min)} to ${String(max)}`);
+      throw new RangeError(`invalid integer range: ${String(min)} to ${String(max)}`);
     }
     // Words beyond the last whole multiple of the span would make small results more likely.
     const limit = WORD_VALUES - (WORD_VALUES % span);
@@ -30,12 +30,12 @@ function rngOver(nextWord: () => number): Rng {
     fraction: () => nextWord() / WORD_VALUES,
     integer,
     pick: (items) => {
-      if (items.length === 0) throw new RangeError('nothing to pick from');
+      if (items.length === 0) throw new RangeError('cannot pick from an empty list');
       return items[integer(0, items.length - 1)] as (typeof items)[number];
     },
     bytes: (count) => {
       if (!Number.isSafeInteger(count) || count < 0)
-        throw new RangeError(`no count of bytes: ${String(count)}`);
+        throw new RangeError(`invalid byte count: ${String(count)}`);
       return Uint8Array.from({ length: count }, () => nextWord() & 0xff);
     },
   };

@@ -45,12 +45,12 @@ export function runCommand(command: readonly [string, ...string[]], options: Run
     };
     child.on('error', (error) => {
       timer.cancel();
-      fail('an error at its start', error);
+      fail('a spawn error', error);
     });
     child.on('close', (code, signal) => {
       timer.cancel();
       if (code === 0) resolve(output.out());
-      else fail(timedOut ? 'a deadline' : String(signal ?? code));
+      else fail(timedOut ? 'a timeout' : String(signal ?? code));
     });
     child.stdin.on('error', () => {
       // The program ended before it had read its input; its exit status says what matters.

@@ -114,7 +114,7 @@ class SystemdServiceNotify implements ServiceNotify {
     if (watchdogUsec === undefined) return;
     const intervalMs = Number(watchdogUsec) / 1000 / 3;
     if (intervalMs > 0) void this.#watch(isAlive, intervalMs);
-    else log.warn({ watchdogUsec }, 'the watchdog time is not a number above 0, no watchdog');
+    else log.warn({ watchdogUsec }, 'watchdog interval is not a positive number; watchdog disabled');
   }
 
   stop(): void {
@@ -154,7 +154,7 @@ class SystemdServiceNotify implements ServiceNotify {
   async #check(isAlive: () => Promise<boolean>, intervalMs: number): Promise<boolean> {
     const { clock, log } = this.#options;
     const overdue = clock.schedule(intervalMs, () => {
-      log.error({ intervalMs }, 'liveness check does not answer, watchdog not fed');
+      log.error({ intervalMs }, 'liveness check timed out; watchdog not fed');
     });
     const answer = await askIfAlive(isAlive);
     overdue.cancel();
@@ -185,7 +185,10 @@ class SystemdServiceNotify implements ServiceNotify {
 
   #noteFailure(err: Error): void {
     if (!this.#isFailing)
-      this.#options.log.warn({ err }, 'service manager was not notified, not logged again');
+      this.#options.log.warn(
+        { err },
+        'could not notify the service manager; further failures are not logged',
+      );
     this.#isFailing = true;
   }
 }

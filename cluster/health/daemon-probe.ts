@@ -41,7 +41,7 @@ export async function probeDaemon(probe: DaemonProbe, clock: Clock): Promise<Dae
   let timer: Timer | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     timer = clock.schedule(2 * PROBE_DEADLINE_MS, () => {
-      reject(new SilentError('gives no answer'));
+      reject(new SilentError('not responding'));
     });
   });
   try {
@@ -63,7 +63,7 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
       if (leaderId === '') return { state: 'starting', detail: `no leader, term ${String(term)}` };
       const role = state === 'Leader' ? 'leader' : `follows ${leaderId}`;
       if (!(await store.isReady(IN_STEP_DEADLINE_MS))) {
-        return { state: 'starting', detail: `${role}, term ${String(term)}, not in step with it` };
+        return { state: 'starting', detail: `${role}, term ${String(term)}, not in sync` };
       }
       return { state: 'up', detail: `${role}, term ${String(term)}` };
     },
@@ -86,7 +86,7 @@ function getText(port: number, path: string): Promise<string> {
         });
         response.on('error', reject);
         response.on('close', () => {
-          reject(new Error(`the answer on port ${String(port)} broke off`));
+          reject(new Error(`the response on port ${String(port)} was truncated`));
         });
       },
     );
@@ -102,13 +102,13 @@ export function rtpengineProbe(port: number): DaemonProbe {
     ask: async () => {
       const text = await getText(port, '/ping');
       return text.trim() === 'pong'
-        ? { state: 'up', detail: 'answers' }
-        : { state: 'down', detail: `answers "${text.slice(0, 40)}"` };
+        ? { state: 'up', detail: 'responding' }
+        : { state: 'down', detail: `unexpected response "${text.slice(0, 40)}"` };
     },
   };
 }
 
-const GONE = 'its process is gone';
+const GONE = 'process not running';
 
 /**
  * Whether somebody listens there. One that has too much to do, or stands still, still does: the kernel takes the connection. Only
@@ -122,7 +122,7 @@ export function listenerProbe(name: string, place: NetConnectOpts): DaemonProbe 
         const socket = createConnection(place);
         socket.once('connect', () => {
           socket.destroy();
-          resolve({ state: 'up', detail: 'runs' });
+          resolve({ state: 'up', detail: 'running' });
         });
         socket.once('error', (error: NodeJS.ErrnoException) => {
           const isGone = error.code === 'ECONNREFUSED' || error.code === 'ENOENT';
@@ -141,7 +141,7 @@ export function keepalivedProbe(files: { readonly pid: string; readonly verdict:
       if (refusal !== '') return Promise.resolve({ state: 'down', detail: refusal });
       const pid = readFileSync(files.pid, 'utf8').trim();
       return Promise.resolve(
-        existsSync(`/proc/${pid}`) ? { state: 'up', detail: 'runs' } : { state: 'down', detail: GONE },
+        existsSync(`/proc/${pid}`) ? { state: 'up', detail: 'running' } : { state: 'down', detail: GONE },
       );
     },
   };

@@ -48,7 +48,7 @@ export function describeNode(
   const troubles = [...alarms, ...(down.length > 0 ? [`down: ${listed(down)}`] : [])];
   if (troubles.length > 0) return `${holds}; ${troubles.join('; ')}`;
   if (starting.length > 0) return `${holds}; ${listed(starting)}`;
-  return `${holds}; every daemon answers`;
+  return `${holds}; all services are up`;
 }
 
 /** @throws the system's error, when the folder is full or gone */

@@ -34,7 +34,7 @@ export class Fitness {
 
   async look(): Promise<void> {
     const fault = this.#options.findFault();
-    if (await this.#findTwin()) this.#why = 'another machine answers for its address';
+    if (await this.#findTwin()) this.#why = 'another machine is using its IP address';
     else this.#why = fault ?? (await this.#selfTest());
   }
 
@@ -42,11 +42,11 @@ export class Fitness {
     const { readSelfTest } = this.#options;
     try {
       const text = await readSelfTest();
-      if (text === undefined) return 'its call control has made no call to itself yet';
+      if (text === undefined) return 'its call control has not completed a self-test yet';
       const { why } = JSON.parse(text) as { readonly why?: unknown };
       return typeof why === 'string' ? why : undefined;
     } catch {
-      return 'its live state does not answer';
+      return 'its live state is not responding';
     }
   }
 

@@ -24,7 +24,7 @@ export async function orderRestart(
   { folder, services, clock }: RestartOrders,
 ): Promise<void> {
   if (typeof service !== 'string' || !services.includes(service)) {
-    const problem = `give a service that can be restarted here: ${services.join(', ')}`;
+    const problem = `specify a service that can be restarted on this node: ${services.join(', ')}`;
     throw clusterErrors.NODE_BAD_ORDER({ field: 'service', problem });
   }
   const file = `${folder}/${service}`;

@@ -51,7 +51,7 @@ export async function readRecords(
   connection: RedisConnection,
   addressId: string,
 ): Promise<readonly StoredRecord[]> {
-  const fields = await connection.ask('answer for records', (client) => client.hGetAll(hashOf(addressId)));
+  const fields = await connection.ask('read records', (client) => client.hGetAll(hashOf(addressId)));
   return Object.entries(fields).map(([key, record]) => ({ key, record }));
 }
 

@@ -65,7 +65,7 @@ export class RedisConnection {
   async open(): Promise<void> {
     const connected = this.#client.connect().catch((error: unknown) => {
       // Only an end before the first connection comes here; while it lasts, `error` has told.
-      this.#options.log.debug({ err: error }, 'redis connection ended before it was made');
+      this.#options.log.debug({ err: error }, 'redis connection closed before it was established');
     });
     const { clock, deadlineMs } = this.#options;
     await new Promise<void>((resolve) => {
@@ -108,14 +108,14 @@ export class RedisConnection {
     if (this.#silences < SILENCES_MAX || this.#isClosed) return;
     this.#silences = 0;
     const { log, port } = this.#options;
-    log.warn({ port }, 'redis answers nothing, connecting anew');
+    log.warn({ port }, 'redis is not responding; reconnecting');
     const silent = this.#client;
     this.#client = this.#makeClient();
     void this.open();
     try {
       silent.destroy();
     } catch (error) {
-      log.debug({ err: error }, 'the silent connection had ended already');
+      log.debug({ err: error }, 'the unresponsive redis connection was already closed');
     }
   }
 
@@ -130,7 +130,8 @@ export class RedisConnection {
       disableOfflineQueue: true,
     });
     client.on('error', (error: unknown) => {
-      if (!this.#isFailing) log.warn({ err: error, port }, 'redis is away, not logged again');
+      if (!this.#isFailing)
+        log.warn({ err: error, port }, 'redis is unavailable; further failures are not logged');
       this.#isFailing = true;
       if (client === this.#client) this.#options.onDown?.();
     });

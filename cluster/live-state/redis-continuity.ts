@@ -218,7 +218,7 @@ export class RedisContinuity {
   #drop(): void {
     this.#log.warn(
       { size: this.#unsent.size },
-      'live state is away for too long, records are put again later',
+      'live state has been unavailable for too long; records will be rewritten later',
     );
     this.#unsent.clear();
     this.#isIncomplete = true;
@@ -250,7 +250,7 @@ export class RedisContinuity {
     if (asks) this.#rounds.depart();
     this.#counters.exchanges += 1;
     try {
-      const held = await this.#own.ask('take records', (client) =>
+      const held = await this.#own.ask('store records', (client) =>
         runExchange(client, changes, asks ? MISS_MS : undefined),
       );
       if (asks) this.#rounds.arrive(held > 0);
@@ -263,7 +263,8 @@ export class RedisContinuity {
   /** The own Redis has failed: nobody waits for it, and it is asked again until it takes a write. */
   #lose(error?: unknown): void {
     if (this.#isClosed) return;
-    if (this.#state.name !== 'away') this.#log.warn({ err: error }, 'live state is away, calls do not wait');
+    if (this.#state.name !== 'away')
+      this.#log.warn({ err: error }, 'live state is unavailable; calls continue without it');
     this.#step({ kind: 'lost' });
     this.#resumeLater();
   }
@@ -283,7 +284,7 @@ export class RedisContinuity {
       if (leftovers !== undefined) this.#startOver(leftovers);
       this.#wake();
     } catch (error) {
-      this.#log.debug({ err: error }, 'live state is still away');
+      this.#log.debug({ err: error }, 'live state is still unavailable');
       this.#resumeLater();
     } finally {
       this.#isResuming = false;
@@ -296,7 +297,7 @@ export class RedisContinuity {
    * @throws LIVE_STATE_AWAY
    */
   async #greet(): Promise<readonly RecordChange[] | undefined> {
-    const [info, clientId] = await this.#own.ask('take a write', (client) =>
+    const [info, clientId] = await this.#own.ask('accept a write', (client) =>
       Promise.all([client.info('server'), client.clientId(), client.set(PROBE_KEY, 'own')]),
     );
     const runId = parseRedisInfo(info).get('run_id');
@@ -313,7 +314,7 @@ export class RedisContinuity {
     const before = this.#clientId;
     if (before === undefined || before === clientId) return;
     const words = ['CLIENT', 'KILL', 'ID', String(before)];
-    await this.#own.ask('end the connection before', (client) => client.sendCommand(words));
+    await this.#own.ask('close the previous connection', (client) => client.sendCommand(words));
   }
 
   async #readStored(): Promise<readonly RecordChange[]> {
@@ -326,7 +327,7 @@ export class RedisContinuity {
 
   /** What is stored and not put again was removed while nobody could be told: such a call must not come to life. */
   #startOver(stored: readonly RecordChange[]): void {
-    this.#log.warn('live state has lost records, all are put again');
+    this.#log.warn('live state has lost records; rewriting all of them');
     this.#unsent.clear();
     this.#isIncomplete = false;
     this.#counters.resets += 1;
@@ -343,7 +344,7 @@ export class RedisContinuity {
     if (name === before) return;
     if (name !== 'paired') this.#rounds.releaseAll();
     if (name === 'alone') this.#beAlone(before);
-    if (name === 'paired') this.#log.info('the partner holds the records');
+    if (name === 'paired') this.#log.info('the partner is acknowledging replicated records');
     for (const listener of this.#stateListeners) {
       this.#tell(() => {
         listener(name);
@@ -353,7 +354,9 @@ export class RedisContinuity {
 
   #beAlone(before: PairState['name']): void {
     if (before === 'paired')
-      this.#log.warn('the partner does not hold the records in time, calls do not wait');
+      this.#log.warn(
+        'the partner did not acknowledge replicated records in time; calls continue without waiting',
+      );
     void this.#probe();
   }
 
@@ -372,12 +375,12 @@ export class RedisContinuity {
   async #measureAck(): Promise<number | undefined> {
     const startMs = this.#clock.monotonicMs();
     try {
-      const [, held] = await this.#probing.ask('hold a probe', (client) =>
+      const [, held] = await this.#probing.ask('replicate a probe', (client) =>
         Promise.all([client.set(PROBE_KEY, 'pair'), client.wait(1, MISS_MS)]),
       );
       return held > 0 ? this.#clock.monotonicMs() - startMs : undefined;
     } catch (error) {
-      this.#log.debug({ err: error }, 'the probe was not answered');
+      this.#log.debug({ err: error }, 'the replication probe was not acknowledged');
       return undefined;
     }
   }
@@ -386,7 +389,7 @@ export class RedisContinuity {
     try {
       listener();
     } catch (error) {
-      this.#log.error({ err: error }, 'a listener of the live state failed');
+      this.#log.error({ err: error }, 'a live-state listener failed');
     }
   }
 }

@@ -104,13 +104,13 @@ export class RedisLiveFacts implements LiveFactsPort {
   }
 
   async all(kind: FactKind): Promise<ReadonlyMap<string, unknown>> {
-    const texts = await this.#connection.ask('tell its facts', (client) => client.hGetAll(keyOf(kind)));
+    const texts = await this.#connection.ask('read records', (client) => client.hGetAll(keyOf(kind)));
     const facts = new Map<string, unknown>();
     for (const [id, text] of Object.entries(texts)) {
       try {
         facts.set(id, JSON.parse(text));
       } catch {
-        this.#options.log.error({ kind, id }, 'a damaged fact is left out');
+        this.#options.log.error({ kind, id }, 'skipped a corrupt live-state record');
       }
     }
     return facts;
@@ -156,7 +156,7 @@ export class RedisLiveFacts implements LiveFactsPort {
       await clock.sleep(GATHER_MS);
       const taken = this.#take();
       try {
-        await this.#connection.ask('store facts', (client) => {
+        await this.#connection.ask('store records', (client) => {
           const batch = client.multi();
           for (const { kind, id, record } of taken) {
             if (record === undefined) batch.hDel(keyOf(kind), id);
@@ -166,7 +166,7 @@ export class RedisLiveFacts implements LiveFactsPort {
         });
       } catch (error) {
         if (this.#isClosed) return;
-        log.debug({ err: error, count: taken.length }, 'facts are told again');
+        log.debug({ err: error, count: taken.length }, 'retrying the write of live-state records');
         for (const { kind, id } of taken) this.#change(kind, id);
         await clock.sleep(RETRY_MS);
       }

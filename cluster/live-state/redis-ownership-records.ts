@@ -26,7 +26,7 @@ export async function readOwnershipFacts(
   connection: RedisConnection,
   key = KEY,
 ): Promise<ReadonlyMap<string, string>> {
-  const record = await connection.ask('answer for ownership', (client) => client.hGetAll(key));
+  const record = await connection.ask('read the ownership records', (client) => client.hGetAll(key));
   return new Map(Object.entries(record));
 }
 
@@ -71,6 +71,6 @@ export class RedisOwnershipFacts implements OwnershipFactsPort {
 
   async publish(texts: ReadonlyMap<string, string>): Promise<void> {
     const fields = Object.fromEntries(texts);
-    await this.#own.ask('store the ownership facts', (client) => client.hSet(this.#key, fields));
+    await this.#own.ask('store the ownership records', (client) => client.hSet(this.#key, fields));
   }
 }

@@ -22,7 +22,7 @@ export function redisOwnProbe(connection: RedisConnection): DaemonProbe {
         await connection.ask('answer INFO', (client) => client.info('replication')),
       );
       const followers = Number(info.get('connected_slaves') ?? 0);
-      return { state: 'up', detail: followers > 0 ? 'partner follows' : 'nobody follows' };
+      return { state: 'up', detail: followers > 0 ? 'replica connected' : 'no replica connected' };
     },
   };
 }
@@ -35,13 +35,13 @@ export function redisPartnerProbe(connection: RedisConnection, clock: Clock): Da
       const info = parseRedisInfo(
         await connection.ask('answer INFO', (client) => client.info('replication')),
       );
-      const of = info.get('master_host') ?? 'nobody';
+      const of = info.get('master_host') ?? 'unknown';
       const isInSync = info.get('master_link_status') === 'up' && info.get('master_sync_in_progress') === '0';
       if (isInSync) return { state: 'up', detail: `in sync with ${of}` };
       // -1: it has never had a link.
       const seconds = Number(info.get('master_link_down_since_seconds') ?? -1);
       const since = seconds < 0 ? {} : { sinceWallMs: clock.wallMs() - seconds * 1000 };
-      return { state: 'starting', detail: `cannot reach ${of}, keeps what it had`, ...since };
+      return { state: 'starting', detail: `cannot reach ${of}, serving the last replicated data`, ...since };
     },
   };
 }

@@ -74,9 +74,9 @@ export class RelayRecords {
       // Again after each reconnect: the same listener counts once.
       onUp: () => {
         connection
-          .ask('listen to the relay', (client) => client.subscribe(channel, onWritten))
+          .ask('subscribe to rtpengine records', (client) => client.subscribe(channel, onWritten))
           .catch((error: unknown) => {
-            options.log.debug({ err: error }, 'what the relay writes is not heard yet');
+            options.log.debug({ err: error }, 'not yet subscribed to rtpengine records');
           });
       },
     });
@@ -86,7 +86,7 @@ export class RelayRecords {
   /** @returns by media call id; those that are not there are left out @throws LIVE_STATE_AWAY */
   async read(mediaCallIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
     if (mediaCallIds.length === 0) return new Map();
-    const records = await this.#connection.ask('tell calls of the relay', (client) =>
+    const records = await this.#connection.ask('read rtpengine call records', (client) =>
       client.mGet([...mediaCallIds]),
     );
     return new Map(
@@ -102,7 +102,7 @@ export class RelayRecords {
    * @param record as it was read @param more in front of its last brace @throws LIVE_STATE_AWAY
    */
   async complete(mediaCallId: string, record: string, more: string): Promise<void> {
-    await this.#connection.ask('complete a call of the relay', (client) =>
+    await this.#connection.ask('complete an rtpengine call record', (client) =>
       client.eval(COMPLETE, {
         keys: [mediaCallId],
         arguments: [String(Buffer.byteLength(record)), more],
@@ -116,7 +116,7 @@ export class RelayRecords {
    * @returns false: it is not written down @throws LIVE_STATE_AWAY
    */
   async tellHere(mediaCallId: string): Promise<boolean> {
-    const told = await this.#connection.ask('tell a call of the relay here', (client) =>
+    const told = await this.#connection.ask('publish an rtpengine call record locally', (client) =>
       client.eval(TELL_HERE, { keys: [mediaCallId], arguments: [`__keyspace@${String(this.#database)}__:`] }),
     );
     return told === 1;
@@ -124,7 +124,7 @@ export class RelayRecords {
 
   /** @returns how many of them are written down at all @throws LIVE_STATE_AWAY */
   async tellAgain(mediaCallIds: readonly string[]): Promise<number> {
-    const told = await this.#connection.ask('tell calls of the relay again', (client) =>
+    const told = await this.#connection.ask('republish rtpengine call records', (client) =>
       client.eval(TELL_AGAIN, { keys: [...mediaCallIds] }),
     );
     return Number(told);

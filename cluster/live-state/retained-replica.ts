@@ -52,13 +52,16 @@ export class KeptCopy {
     const isKept = this.#sinceMs !== undefined && clock.monotonicMs() - this.#sinceMs < KEPT_MS_MAX;
     // A copy that was restarted has the password again: said anew for as long as it counts.
     if (!isKept && this.#isKept === false) return;
-    await copy.ask('keep its copy', (client) => client.configSet('masterauth', isKept ? '' : password));
-    if (isKept !== this.#isKept) log.info({ isKept }, "copy of the partner's live state");
+    await copy.ask('update the replication settings', (client) =>
+      client.configSet('masterauth', isKept ? '' : password),
+    );
+    if (isKept !== this.#isKept)
+      log.info({ isKept }, "retention of the partner's live-state replica changed");
     this.#isKept = isKept;
   }
 
   async #isAdopted({ home, generation }: HeldAddress): Promise<boolean> {
-    const text = await this.#options.own.ask('say what was taken over', (client) =>
+    const text = await this.#options.own.ask('read the takeover record', (client) =>
       client.hGet('facts/takeover', home),
     );
     return generationOf(text ?? undefined) >= generation;

@@ -90,7 +90,7 @@ export class NodeLink {
     this.#beat?.cancel();
     this.#server?.close();
     this.#flush();
-    this.#drop('this node stops');
+    this.#drop('this node is stopping');
   }
 
   /**
@@ -113,7 +113,7 @@ export class NodeLink {
     if (socket === undefined || this.#gathered === '') return;
     socket.write(this.#gathered);
     this.#gathered = '';
-    if (socket.writableLength > UNSENT_BYTES_MAX) this.#drop('the partner does not read');
+    if (socket.writableLength > UNSENT_BYTES_MAX) this.#drop('the partner is not reading');
   }
 
   #listen(): void {
@@ -131,7 +131,7 @@ export class NodeLink {
       log.debug({ err: error, address: socket.remoteAddress }, 'node link refused a connection');
     });
     server.on('error', (error) => {
-      log.error({ err: error, port }, 'node link cannot listen, it tries again');
+      log.error({ err: error, port }, 'node link cannot listen; retrying');
       void this.#options.clock.sleep(DIAL_MS_MAX).then(() => {
         if (!this.#isStopped) server.listen(port, own.address);
       });
@@ -178,7 +178,7 @@ export class NodeLink {
   /** A new connection of the partner's takes the place of the old one, which it has given up. */
   #adopt(socket: TLSSocket): void {
     const { log, partner, onUp } = this.#options;
-    if (this.#socket !== socket) this.#drop('the partner has connected anew');
+    if (this.#socket !== socket) this.#drop('the partner opened a new connection');
     this.#socket = socket;
     this.#pending = '';
     this.#silentBeats = 0;
@@ -228,7 +228,7 @@ export class NodeLink {
       const isMessage = typeof message === 'object' && message !== null && 'kind' in message;
       if (isMessage) onMessage(message);
     } catch (error) {
-      log.error({ err: error }, 'a message of the partner is left out');
+      log.error({ err: error }, 'discarded a message from the partner');
     }
   }
 
@@ -237,7 +237,7 @@ export class NodeLink {
     this.#beat = clock.schedule(this.#options.heartbeatIntervalMs ?? BEAT_MS, () => {
       if (this.#isStopped) return;
       if (this.#isUp) {
-        if (this.#silentBeats >= SILENT_BEATS_MAX) this.#drop('nothing is heard of it');
+        if (this.#silentBeats >= SILENT_BEATS_MAX) this.#drop('no heartbeat received');
         else this.#socket?.write(BEAT);
         this.#silentBeats += 1;
       }

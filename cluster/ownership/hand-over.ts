@@ -55,13 +55,13 @@ export class HandOver {
     for (const status of this.#options.ownership.status()) {
       const decision = decideHandOver(away, status);
       if (away === undefined || decision === 'nothing') continue;
-      const { address, partnerUnfit: why = 'it does not answer' } = status;
+      const { address, partnerUnfit: why = 'it is not responding' } = status;
       const fields = { service: away, address };
       if (decision === 'keep') {
-        alarms.push(`${away} stays away, and the partner cannot take ${address}: ${why}`);
-        this.#tell({ ...fields, why }, 'a service stays away, and the partner cannot take the address');
+        alarms.push(`${away} is still down, and the partner cannot take ${address}: ${why}`);
+        this.#tell({ ...fields, why }, 'a service is still down, and the partner cannot take the address');
       } else {
-        this.#tell(fields, 'a service stays away: the partner is given the address');
+        this.#tell(fields, 'a service is still down; moving the address to the partner');
         void this.#give(status);
       }
     }
@@ -73,10 +73,10 @@ export class HandOver {
     const { ownership, newMoveId, log } = this.#options;
     try {
       const how = await ownership.move(home, newMoveId(), true);
-      if (how === 'moved') log.warn({ address }, 'the partner has the address');
-      else this.#tell({ address, how }, 'the partner has not taken the address, and is asked again');
+      if (how === 'moved') log.warn({ address }, 'the partner has taken the address');
+      else this.#tell({ address, how }, 'the partner did not take the address; retrying');
     } catch (error) {
-      log.debug({ err: error, address }, 'the address cannot be given away any more');
+      log.debug({ err: error, address }, 'the address can no longer be moved to the partner');
     }
   }
 

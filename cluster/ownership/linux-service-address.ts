@@ -67,7 +67,7 @@ export class LinuxServiceAddress implements ServiceAddressPort {
       // Without kernel support (CONFIG_INET_DIAG_DESTROY) nothing happens, and phones notice when they speak next.
       await runCommand(['ss', '--kill', '--tcp', 'src', address], { clock, deadlineMs: RESET_MS_MAX });
     } catch (error) {
-      log.info({ err: error, address }, 'connections with a service address were not reset');
+      log.info({ err: error, address }, 'could not reset the connections on a service address');
     }
   }
 
@@ -93,7 +93,7 @@ export class LinuxServiceAddress implements ServiceAddressPort {
       return false;
     } catch (error) {
       const isAnswered = error instanceof Error && error.message.includes('ended with 1');
-      if (!isAnswered) log.warn({ err: error, address }, 'nobody could be asked who else has the address');
+      if (!isAnswered) log.warn({ err: error, address }, 'could not check for a duplicate address');
       return isAnswered ? true : undefined;
     }
   }

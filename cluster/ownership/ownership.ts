@@ -241,7 +241,9 @@ class AddressOwnership {
     if (unfit !== undefined) return `the partner cannot take it: ${unfit}`;
     const { partnerSilentMs } = this.#view();
     // It might read the offer and take the address all the same, and we would never read that it has.
-    return partnerSilentMs >= DEAD_MS_MIN ? 'nothing has been heard of the partner: see its node' : undefined;
+    return partnerSilentMs >= DEAD_MS_MIN
+      ? 'no status has been received from the partner: check that node'
+      : undefined;
   }
 
   get #areClocksApart(): boolean {
@@ -252,7 +254,7 @@ class AddressOwnership {
     if (!this.#areClocksApart) return undefined;
     const aheadMs = this.#partnerAheadMs;
     const seconds = String(Math.round(Math.abs(aheadMs) / 1000));
-    return `the partner's clock is ${seconds} s ${aheadMs > 0 ? 'ahead' : 'behind'}: set the right time first`;
+    return `the partner's clock is ${seconds} s ${aheadMs > 0 ? 'ahead' : 'behind'}: synchronise the clocks first`;
   }
 
   look(): void {
@@ -320,7 +322,7 @@ class AddressOwnership {
       this.#isWeightFailing = false;
     } catch (error) {
       const fields = { err: error, weight };
-      if (!this.#isWeightFailing) this.#options.log.error(fields, 'keepalived cannot be told who owns');
+      if (!this.#isWeightFailing) this.#options.log.error(fields, 'cannot publish ownership to keepalived');
       this.#isWeightFailing = true;
     }
   }
@@ -344,7 +346,7 @@ class AddressOwnership {
   }
 
   #take(): void {
-    this.#enqueue('put on the interface', async () => {
+    this.#enqueue('add to interface', async () => {
       // keepalived may have let go while this waited.
       if (decideRepair(this.#state, { ...this.#view(), isOnInterface: false }) !== 'take') return;
       await this.#options.interface.take(this.address.address);
@@ -352,7 +354,7 @@ class AddressOwnership {
   }
 
   #drop(): void {
-    this.#enqueue('taken off the interface', async () => {
+    this.#enqueue('remove from interface', async () => {
       // keepalived may have become master while this waited.
       const isStillWrong = decideRepair(this.#state, this.#view()) === 'drop';
       if (isStillWrong) await this.#options.interface.drop(this.address.address);
@@ -367,7 +369,7 @@ class AddressOwnership {
     if (this.#wrongSinceMs === undefined || nowMs - this.#wrongSinceMs < REPAIR_MS_MIN) return;
     this.#wrongSinceMs = undefined;
     const fields = { home: this.address.home, state: this.#state.name, repair: wanted };
-    this.#options.log.warn(fields, 'the interface is not as it should be');
+    this.#options.log.warn(fields, 'the interface does not match the ownership state; repairing it');
     if (wanted === 'take') this.#take();
     else this.#drop();
   }
@@ -389,7 +391,7 @@ class AddressOwnership {
     void this.#options.heartbeat
       .isHeard(this.address.home)
       .catch((error: unknown) => {
-        this.#options.log.warn({ err: error }, 'adverts of the partner cannot be listened for');
+        this.#options.log.warn({ err: error }, "cannot listen for the partner's VRRP advertisements");
         return false;
       })
       .then((isHeard) => {
@@ -406,7 +408,10 @@ class AddressOwnership {
     if (this.#isPathLost || this.#unheardInARow < UNHEARD_MIN) return;
     this.#isPathLost = true;
     const { home } = this.address;
-    this.#options.log.error({ home }, 'heartbeat path lost: the partner is alive and is not heard');
+    this.#options.log.error(
+      { home },
+      'heartbeat path lost: the partner is alive but its VRRP advertisements are not arriving',
+    );
   }
 }
 
@@ -415,10 +420,10 @@ function whyNoMove(state: OwnershipState['name']): string | undefined {
     case 'Settled':
       return undefined;
     case 'Taker':
-      return 'the partner has not confirmed that this node owns it: it is away or still starting';
+      return 'the partner has not confirmed that this node owns it: the partner is unavailable or still starting';
     case 'Offering':
     case 'Leaving':
-      return 'it is being moved already';
+      return 'a move is already in progress';
     case 'Other':
     case 'Preparing':
     case 'Doubting':
@@ -515,7 +520,7 @@ export class Ownership {
   /** What cannot be read leaves what was known: the replica is on this machine and comes back within a second. */
   async #read(): Promise<void> {
     this.#isReading = true;
-    await this.#withLiveState("partner's facts cannot be read", async () => {
+    await this.#withLiveState("cannot read the partner's ownership records", async () => {
       const texts = await this.#options.facts.readPartner();
       for (const [home, address] of this.#addresses) address.setPartner(parseOwnershipFact(texts.get(home)));
     });
@@ -523,7 +528,7 @@ export class Ownership {
   }
 
   async #remember(): Promise<void> {
-    await this.#withLiveState('own facts cannot be read', async () => {
+    await this.#withLiveState("cannot read this node's ownership records", async () => {
       const texts = await this.#options.facts.readOwn();
       for (const [home, address] of this.#addresses) address.remember(parseOwnershipFact(texts.get(home)));
       this.#isOwnKnown = true;
@@ -535,7 +540,7 @@ export class Ownership {
     this.#isTelling = true;
     if (!this.#isOwnKnown) await this.#remember();
     if (this.#isOwnKnown) {
-      await this.#withLiveState('own facts cannot be told', () => {
+      await this.#withLiveState("cannot publish this node's ownership records", () => {
         this.#beat += 1;
         const { clock, whyUnfit, isIsland } = this.#options;
         const unfit = whyUnfit();
@@ -561,7 +566,7 @@ export class Ownership {
       this.#troubles.delete(trouble);
     } catch (error) {
       if (!this.#troubles.has(trouble))
-        this.#options.log.warn({ err: error }, `${trouble}, not logged again`);
+        this.#options.log.warn({ err: error }, `${trouble}; further failures are not logged`);
       this.#troubles.add(trouble);
     }
   }

@@ -10,8 +10,8 @@ export async function ensureSoleAddress(address: string, port: ServiceAddressPor
   try {
     if (port.has(address)) return;
     await port.take(address);
-    log.info({ address }, 'service address put on the interface');
+    log.info({ address }, 'service address added to the interface');
   } catch (error) {
-    log.error({ err: error, address }, 'service address cannot be put on the interface, trying again');
+    log.error({ err: error, address }, 'cannot add the service address to the interface; retrying');
   }
 }

@@ -67,7 +67,7 @@ export class StrandedConnections {
       this.#trouble.end();
     } catch (error) {
       if (this.#trouble.isDue())
-        log.warn({ err: error }, 'the partner does not hear which phones are connected');
+        log.warn({ err: error }, 'cannot publish the list of phone connections to the partner');
     }
   }
 
@@ -82,11 +82,14 @@ export class StrandedConnections {
       const all = [...known, ...(await this.#readPartner(address).catch(() => []))];
       const connections = [...new Map(all.map((one) => [writeConnections([one]), one])).values()];
       if (connections.length > 0) await probe(address, connections);
-      log.info({ address, connections: connections.length }, 'peers of its connections were asked');
+      log.info(
+        { address, connections: connections.length },
+        "probed the peers of the previous owner's TCP connections",
+      );
     } catch (error) {
       log.warn(
         { err: error, address },
-        'phones over TCP notice only when they speak that their node is gone',
+        'cannot probe TCP phones; they will detect the failover only when they next send',
       );
     }
   }

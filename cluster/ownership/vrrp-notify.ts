@@ -69,7 +69,7 @@ export class VrrpNotify {
       this.#read(chunk);
     });
     this.#socket.on('error', (error) => {
-      options.log.error({ err: error }, 'keepalived cannot be heard');
+      options.log.error({ err: error }, 'cannot read keepalived notifications');
     });
     this.#socket.on('close', () => {
       if (!this.#isClosed) options.onLost();
@@ -135,7 +135,7 @@ export class VrrpNotify {
       writeFileSync(`${memory}.new`, text);
       renameSync(`${memory}.new`, memory);
     } catch (error) {
-      log.warn({ err: error }, 'states of keepalived could not be kept for a restart');
+      log.warn({ err: error }, 'could not save the keepalived states for a restart');
     }
   }
 }

@@ -46,10 +46,10 @@ export function answerNodes(options: DrAnswerOptions, standing: () => DrStanding
     socket.end(`${JSON.stringify({ standing: standing() })}\n`);
   });
   server.on('tlsClientError', (error) => {
-    log.debug({ err: error }, 'a question about the DR site was refused');
+    log.debug({ err: error }, 'rejected a DR status query');
   });
   server.on('error', (error) => {
-    log.error({ err: error, port }, 'nodes cannot ask the DR site, it tries again');
+    log.error({ err: error, port }, 'cannot listen for DR status queries; retrying');
     void clock.sleep(LISTEN_AGAIN_MS).then(() => {
       if (!isClosed) server.listen(port, own.address);
     });

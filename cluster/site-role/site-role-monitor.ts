@@ -25,9 +25,9 @@ const LOOK_EVERY_MS: Readonly<Record<Standing, number>> = { island: 500, fenced:
 const STARTING_MS = 10_000;
 
 const SENTENCES: Readonly<Record<Standing, string>> = {
-  full: 'this node may do everything',
-  island: 'this node is an island: neither its partner nor the DR site says that it may do everything',
-  fenced: 'this node is fenced: the DR site says that it serves the hospital',
+  full: 'this node is fully operational',
+  island: 'this node is isolated: neither its partner nor the DR site has confirmed its site role',
+  fenced: 'this node is fenced: the DR site reports that it is active',
 };
 
 /**
@@ -130,7 +130,7 @@ export class StandingWatch {
       await rename(`${file}.new`, file);
       this.#told = this.#standing;
     } catch (error) {
-      log.error({ err: error }, 'the other processes cannot be told whether this node is an island');
+      log.error({ err: error }, 'cannot publish the site role to the other processes');
     }
   }
 }

@@ -120,7 +120,7 @@ export class BatchingWriter {
 
   async #run(signal: AbortSignal): Promise<void> {
     try {
-      await this.#keepTrying('making the tables', () => this.#migrate(), signal);
+      await this.#keepTrying('creating the tables', () => this.#migrate(), signal);
       while (!signal.aborted) {
         const startMs = this.#options.clock.monotonicMs();
         await this.#turn(signal);
@@ -212,11 +212,11 @@ export class BatchingWriter {
 
   async #putAside(entry: JournalledEntry, reason: string): Promise<void> {
     const { refused, log } = this.#options;
-    log.error({ seq: entry.seq, kind: entry.kind, reason }, 'the store refuses an entry, it is put aside');
+    log.error({ seq: entry.seq, kind: entry.kind, reason }, 'the store rejected an entry; setting it aside');
     try {
       await refused.add(entry, reason);
     } catch (error) {
-      log.error({ err: error, seq: entry.seq }, 'the refused entry is in memory only');
+      log.error({ err: error, seq: entry.seq }, 'the rejected entry is held in memory only');
     }
   }
 
@@ -246,12 +246,16 @@ export class BatchingWriter {
     this.#isStoreReachable = false;
     this.#lastError = `${what}: ${describeErrorChain(error)}`;
     if (this.#trouble.isDue())
-      log.warn({ err: error, what, entries: outbox.status().entries }, 'entries wait for the store');
+      log.warn(
+        { err: error, what, entries: outbox.status().entries },
+        'cannot write to the store; entries remain queued',
+      );
   }
 
   #onAnswer(): void {
     const { log, outbox } = this.#options;
-    if (this.#trouble.end()) log.info({ entries: outbox.status().entries }, 'the store takes entries again');
+    if (this.#trouble.end())
+      log.info({ entries: outbox.status().entries }, 'the store is accepting entries again');
     this.#isStoreReachable = true;
     this.#lastError = undefined;
   }

@@ -189,7 +189,7 @@ export class Journal {
         await this.#options.files.remove(nameOf(number));
       } catch (error) {
         // It is read again at the next start, and found to be done.
-        this.#options.log.warn({ err: error, segment: number }, 'a segment of the journal cannot be removed');
+        this.#options.log.warn({ err: error, segment: number }, 'cannot remove a journal segment');
       }
     }
   }
@@ -207,7 +207,7 @@ export class Journal {
     try {
       names = await files.list();
     } catch (error) {
-      log.error({ err: error }, 'the folder of the journal cannot be read');
+      log.error({ err: error }, 'cannot read the journal folder');
       found.unreadable.push('(all)');
     }
     for (const name of names) {
@@ -217,10 +217,7 @@ export class Journal {
       try {
         this.#readSegment(number, await files.read(name), found);
       } catch (error) {
-        log.error(
-          { err: error, segment: number },
-          'a segment of the journal cannot be read and is left alone',
-        );
+        log.error({ err: error, segment: number }, 'cannot read a journal segment; leaving it in place');
         found.unreadable.push(name);
       }
     }
@@ -285,8 +282,8 @@ class Findings {
     const firstOpen = this.#seqs.findIndex((seq) => seq > done);
     const open = firstOpen < 0 ? [] : this.#sizes.slice(firstOpen);
     const { damagedLines, tornLines, unreadable } = this;
-    if (damagedLines > 0) log.error({ damagedLines }, 'lines of the journal are damaged and were left out');
-    if (tornLines > 0) log.warn({ tornLines }, 'the journal ends in a line that was never finished');
+    if (damagedLines > 0) log.error({ damagedLines }, 'skipped corrupt journal lines');
+    if (tornLines > 0) log.warn({ tornLines }, 'the journal ends with an incomplete line');
     const bytes = open.reduce((sum, size) => sum + size, 0);
     return {
       entries: open.length,

@@ -108,7 +108,7 @@ export class Outbox implements OutboxPort {
     if (encoded === undefined) return;
     if (this.#isClosed || this.#undurableBytes + encoded.line.length > undurableBytesMax) {
       this.#lost += 1;
-      if (this.#lost === 1) log.error({ kind: entry.kind }, 'the outbox is full or closed: entries are lost');
+      if (this.#lost === 1) log.error({ kind: entry.kind }, 'the outbox is full or closed; entries are lost');
       return;
     }
     const { seq, bytes } = encoded.entry;
@@ -204,7 +204,7 @@ export class Outbox implements OutboxPort {
       this.#lost += 1;
       this.#options.log.error(
         { err: error, kind: entry.kind },
-        'an entry for the store is no JSON: it is lost',
+        'an outbox entry cannot be serialised as JSON and is lost',
       );
       return undefined;
     }
@@ -310,7 +310,7 @@ export class Outbox implements OutboxPort {
 
   #onWritten(batch: readonly EncodedEntry[]): void {
     this.#drop(batch);
-    if (this.#problem !== undefined) this.#options.log.warn('the journal of the outbox is written again');
+    if (this.#problem !== undefined) this.#options.log.warn('the outbox journal is writable again');
     this.#problem = undefined;
     const durable = this.#waiters.filter(({ seq }) => seq <= this.#journal.lastSeq);
     this.#settle(durable, true);
@@ -320,7 +320,7 @@ export class Outbox implements OutboxPort {
   #onRefused(error: unknown): void {
     const { log } = this.#options;
     if (this.#problem === undefined)
-      log.error({ err: error }, 'the journal of the outbox cannot be written, entries stay in memory');
+      log.error({ err: error }, 'cannot write the outbox journal; entries stay in memory');
     this.#problem = describeErrorChain(error);
     this.#settle([...this.#waiters], false);
     this.#onReady();

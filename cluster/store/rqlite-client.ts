@@ -111,7 +111,8 @@ export class RqliteClient implements StorePort {
     const list = Array.isArray(results) ? results.map(fieldsOf) : [];
     const failed = list.findIndex((result) => result['error'] !== undefined);
     if (failed >= 0) throw this.#refused(statements[failed], textOf(list[failed]?.['error']));
-    if (list.length !== statements.length) throw this.#away('the answer has not one result per statement');
+    if (list.length !== statements.length)
+      throw this.#away('the response does not contain one result per statement');
     return list;
   }
 

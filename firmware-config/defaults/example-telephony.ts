@@ -115,8 +115,8 @@ export function exampleTelephony(): unknown {
     dispositions: [
       { code: '1', names: { zh: '已解决', en: 'Settled' } },
       { code: '2', names: { zh: '已预约', en: 'Appointment made' } },
-      { code: '3', names: { zh: '已转接', en: 'Passed on' } },
-      { code: '4', names: { zh: '需要回访', en: 'To be called back' } },
+      { code: '3', names: { zh: '已转接', en: 'Transferred' } },
+      { code: '4', names: { zh: '需要回访', en: 'Callback required' } },
     ],
     queues: [
       { departmentId: 'emergency', strategy: 'ringAll', ringMs: 10_000, maxWaitMs: 600_000 },

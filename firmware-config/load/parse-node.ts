@@ -7,8 +7,8 @@ import { NodeDocumentSchema, type NodeDocument } from '../schema/node.js';
 function checkSipTls({ sipTls = {} }: NodeDocument): readonly Problem[] {
   const [missing, given] = sipTls.keyFile === undefined ? ['keyFile', 'certFile'] : ['certFile', 'keyFile'];
   if ((sipTls.keyFile === undefined) === (sipTls.certFile === undefined)) return [];
-  const fix = `Give both, or neither: then the node makes its own.`;
-  return [{ path: `sipTls.${missing}`, problem: `is missing beside "${given}"`, fix }];
+  const fix = 'Specify both, or omit both to let the node generate its own.';
+  return [{ path: `sipTls.${missing}`, problem: `is required when "${given}" is set`, fix }];
 }
 
 /** @returns the complete document, frozen. @throws CONFIG_INVALID with every problem, as parseSite does */

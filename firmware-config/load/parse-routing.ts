@@ -33,7 +33,7 @@ function checkReferences(routing: Routing): Problem[] {
   return [...references(routing)].flatMap(({ path, departmentId }) => {
     if (departmentId === undefined || known.has(departmentId)) return [];
     const problem = `there is no department "${departmentId}"`;
-    return [{ path, problem, fix: 'Add it to "departments" or name another.' }];
+    return [{ path, problem, fix: 'Add it to "departments" or choose another.' }];
   });
 }
 
@@ -45,7 +45,7 @@ function checkUnique(routing: Routing): Problem[] {
       list,
       'id',
       routing[list].map((one) => one.id),
-      'Give each a name of its own.',
+      'Use a unique name for each entry.',
     ),
   );
   const numbers = (['numbers', 'callers', 'outbound'] as const).flatMap((list) =>
@@ -53,16 +53,16 @@ function checkUnique(routing: Routing): Problem[] {
       list,
       'number',
       routing[list].map((one) => one.number),
-      'Remove one of the two: the second would never be asked.',
+      'Remove one of the duplicates; the second would never match.',
     ),
   );
   const keys = routing.keys.map(({ key, departmentId }) => `${key} ${departmentId ?? 'everywhere'}`);
-  return [...ids, ...numbers, ...checkTwice('keys', 'key', keys, 'Remove one of the two.')];
+  return [...ids, ...numbers, ...checkTwice('keys', 'key', keys, 'Remove one of the duplicates.')];
 }
 
 function checkEmergency(routing: Routing): Problem[] {
   if (routing.numbers.some(({ isEmergency }) => isEmergency)) return [];
-  const problem = 'none of them is for emergencies';
+  const problem = 'no number is marked as an emergency number';
   return [{ path: 'numbers', problem, fix: 'Mark at least one with "isEmergency": true.' }];
 }
 
@@ -85,7 +85,7 @@ function checkHours(routing: Routing): Problem[] {
     );
     return [...weekly, ...days].flatMap(({ from, to, path }) => {
       if (isInOrder(from, to)) return [];
-      const fix = 'Over midnight write two: one until 24:00, one from 00:00.';
+      const fix = 'Split a period that crosses midnight in two: one until 24:00 and one from 00:00.';
       return [{ path: `${path}.to`, problem: `${to} is not after ${from}`, fix }];
     });
   });
@@ -96,8 +96,8 @@ function checkCircles(routing: Routing): Problem[] {
   const next = new Map(routing.departments.map(({ id, closedTo }) => [id, closedTo]));
   return routing.departments.flatMap(({ id }, index) => {
     if (!isOnCircle(id, next)) return [];
-    const problem = 'leads back to the same department';
-    const fix = 'Let one department on the way be open day and night, or leave out its "closedTo".';
+    const problem = 'forms a loop back to the same department';
+    const fix = 'Keep one department in the loop open 24 hours, or remove its "closedTo".';
     return [{ path: `departments[${String(index)}].closedTo`, problem, fix }];
   });
 }

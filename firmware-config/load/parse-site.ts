@@ -22,22 +22,22 @@ function checkPlaces(site: Site): Problem[] {
       problems.push({
         path: `${path}.gateway`,
         problem: `${place.gateway} is outside ${place.subnet}`,
-        fix: 'Give an address within the subnet.',
+        fix: 'Enter an address within the subnet.',
       });
     }
     for (const other of site.places.slice(0, index)) {
       if (other.id === place.id) {
         problems.push({
           path: `${path}.id`,
-          problem: `"${place.id}" stands twice`,
-          fix: 'List each place once.',
+          problem: `"${place.id}" is listed twice`,
+          fix: 'List each location once.',
         });
       }
       if (overlap(subnet, parseSubnet(other.subnet))) {
         problems.push({
           path: `${path}.subnet`,
           problem: `overlaps the subnet of "${other.id}"`,
-          fix: 'Give each place a subnet of its own.',
+          fix: 'Use a separate subnet for each location.',
         });
       }
     }
@@ -51,8 +51,8 @@ function checkNodePlace(site: Site, node: SiteNode, path: string): Problem[] {
     return [
       {
         path: `${path}.place`,
-        problem: `there is no place "${node.place}"`,
-        fix: 'Add it to "places" or name another.',
+        problem: `there is no location "${node.place}"`,
+        fix: 'Add it to "places" or choose another.',
       },
     ];
   }
@@ -63,7 +63,7 @@ function checkNodePlace(site: Site, node: SiteNode, path: string): Problem[] {
       problems.push({
         path: `${path}.${field}`,
         problem: `${address} is outside ${place.subnet}`,
-        fix: `Give an address within the subnet of "${place.id}".`,
+        fix: `Enter an address within the subnet of "${place.id}".`,
       });
     }
   }
@@ -71,21 +71,21 @@ function checkNodePlace(site: Site, node: SiteNode, path: string): Problem[] {
   if (node.role !== expectedRole) {
     problems.push({
       path: `${path}.role`,
-      problem: `a node at "${node.place}" is "${expectedRole}"`,
-      fix: `Write "${expectedRole}", or move the node.`,
+      problem: `a node at "${node.place}" must have the role "${expectedRole}"`,
+      fix: `Set it to "${expectedRole}", or move the node.`,
     });
   }
   if (node.role === 'full' && node.serviceAddress === undefined) {
     problems.push({
       path: `${path}.serviceAddress`,
       problem: 'is missing',
-      fix: 'Give the service address whose home is this node.',
+      fix: 'Enter the service address that has this node as its home node.',
     });
   }
   if (node.role === 'witness' && node.serviceAddress !== undefined) {
     problems.push({
       path: `${path}.serviceAddress`,
-      problem: 'a witness serves no calls',
+      problem: 'a witness does not handle calls',
       fix: 'Remove it.',
     });
   }
@@ -105,8 +105,8 @@ function checkUnique(site: Site): Problem[] {
     if (first !== undefined) {
       problems.push({
         path: `${path}.id`,
-        problem: `"${node.id}" is the name of ${first} already`,
-        fix: 'Give each node a name of its own.',
+        problem: `"${node.id}" is already the name of ${first}`,
+        fix: 'Use a unique name for each node.',
       });
     }
     names.set(node.id, path);
@@ -117,8 +117,8 @@ function checkUnique(site: Site): Problem[] {
       if (taken !== undefined) {
         problems.push({
           path: `${path}.${field}`,
-          problem: `${address} is taken by ${taken}`,
-          fix: 'Give an address that nothing else has.',
+          problem: `${address} is already used by ${taken}`,
+          fix: 'Enter an unused address.',
         });
       }
       addresses.set(address, `${path}.${field}`);
@@ -131,12 +131,12 @@ function checkLayout(site: Site): Problem[] {
   return Object.entries(LAYOUTS[site.layout]).flatMap(([place, wanted]) => {
     const count = site.nodes.filter((node) => node.place === place).length;
     if (count === wanted) return [];
-    const problem = `layout "${site.layout}" has ${String(wanted)} node(s) at "${place}", the document has ${String(count)}`;
+    const problem = `layout "${site.layout}" requires ${String(wanted)} node(s) at "${place}", but the config has ${String(count)}`;
     return [
       {
         path: 'nodes',
         problem,
-        fix: 'Change the nodes or the layout; an even number of voters would stop at a split.',
+        fix: 'Change the nodes or the layout. An even number of voters can lose quorum in a partition.',
       },
     ];
   });
@@ -149,7 +149,7 @@ function checkPorts(site: Site): Problem[] {
     problems.push({
       path: 'rtp.portMax',
       problem: `${String(portMax)} is not above portMin`,
-      fix: `Give a port above ${String(portMin)}.`,
+      fix: `Enter a port above ${String(portMin)}.`,
     });
   }
   const taken = new Map<number, string>();
@@ -160,8 +160,8 @@ function checkPorts(site: Site): Problem[] {
     if (first !== undefined) {
       problems.push({
         path: `ports.${name}`,
-        problem: `${String(port)} is the port "${first}" already`,
-        fix: 'Give each its own port.',
+        problem: `${String(port)} is already used for the port "${first}"`,
+        fix: 'Use a different port for each service.',
       });
     }
     taken.set(port, name);
@@ -169,7 +169,7 @@ function checkPorts(site: Site): Problem[] {
       problems.push({
         path: `ports.${name}`,
         problem: `${String(port)} is inside the RTP range`,
-        fix: `Give a port outside ${String(portMin)} to ${String(portMax)}, or move the range.`,
+        fix: `Enter a port outside ${String(portMin)} to ${String(portMax)}, or move the range.`,
       });
     }
   }
@@ -183,14 +183,14 @@ function checkRaft(site: Site): Problem[] {
     problems.push({
       path: 'raft.leaderLeaseMs',
       problem: 'is longer than heartbeatTimeoutMs',
-      fix: `Give at most ${String(heartbeatTimeoutMs)}.`,
+      fix: `Enter at most ${String(heartbeatTimeoutMs)}.`,
     });
   }
   if (heartbeatTimeoutMs > electionTimeoutMs) {
     problems.push({
       path: 'raft.heartbeatTimeoutMs',
       problem: 'is longer than electionTimeoutMs',
-      fix: `Give at most ${String(electionTimeoutMs)}.`,
+      fix: `Enter at most ${String(electionTimeoutMs)}.`,
     });
   }
   return problems;
@@ -202,8 +202,8 @@ function checkTimeZone({ timeZone }: Site): Problem[] {
     new Intl.DateTimeFormat('en', { timeZone });
     return [];
   } catch {
-    const fix = 'Give the name of a time zone such as Asia/Shanghai.';
-    return [{ path: 'timeZone', problem: `nobody knows ${timeZone}`, fix }];
+    const fix = 'Enter an IANA time zone name such as Asia/Shanghai.';
+    return [{ path: 'timeZone', problem: `unknown time zone ${timeZone}`, fix }];
   }
 }
 

@@ -46,7 +46,7 @@ function parseArguments<Kind extends DocumentKind>(
   }
   for (const kind of kinds)
     if (values[kind] === undefined)
-      throw configErrors.CONFIG_BAD_ARGUMENT({ problem: `there is no --${kind}` });
+      throw configErrors.CONFIG_BAD_ARGUMENT({ problem: `--${kind} is missing` });
   return values as Readonly<Record<Kind, string>>;
 }
 

@@ -35,7 +35,7 @@ function readList(text: string): readonly PhoneSecret[] {
     const [extension, password, ...rest] = line.split(/\s+/);
     if (extension === undefined || password === undefined || rest.length > 0)
       throw configErrors.CONFIG_BAD_ARGUMENT({
-        problem: `line ${String(index + 1)} of the list of phones is not "EXTENSION PASSWORD"`,
+        problem: `line ${String(index + 1)} of the phone list is not "EXTENSION PASSWORD"`,
       });
     return [{ extension, password }];
   });

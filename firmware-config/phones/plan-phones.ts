@@ -43,13 +43,13 @@ function findProblem(
     return {
       path: 'seats',
       problem: `there is no seat ${extension}`,
-      fix: 'Correct the extension in the list of phones.',
+      fix: 'Correct the extension in the phone list.',
     };
   if (makeHa1(seat.user, realm, password).sha256 === seat.ha1.sha256) return undefined;
   return {
     path: `seats[${String(index)}].ha1`,
-    problem: `it was not made of the password that the list of phones has for ${extension}`,
-    fix: 'Correct the password in the list, or make ha1 of it.',
+    problem: `does not match the password for ${extension} in the phone list`,
+    fix: 'Correct the password in the list, or recompute ha1 from it.',
   };
 }
 

@@ -31,8 +31,8 @@ import { readWorldFacts } from './read-host-facts.js';
 import type { WorldFacts } from './host-facts.js';
 
 const USAGE =
-  'usage: check-main.js SITE.json NODE.json [--telephony FILE --routing FILE] [--render DIR]\n' +
-  'A full node is rendered from all four documents.\n';
+  'usage: check-main.js SITE.json NODE.json [--telephony FILE --routing FILE] [--render ' +
+  'DIR]\nRendering a full node requires all four config files.\n';
 
 interface CheckArguments {
   readonly site: string;
@@ -89,13 +89,13 @@ async function main(): Promise<number> {
   });
   if (args.renderFolder !== undefined) {
     if (resolve(args.renderFolder) === '/' && isOtherMachine(facts, own))
-      process.stderr.write(`nothing is written: this machine does not have the address of node ${own.id}\n`);
+      process.stderr.write(`nothing was written: this machine does not have the address of node ${own.id}\n`);
     else
       await writeRendered([...renderNode(site, node, calls), ...renderSystem(site, node)], args.renderFolder);
   }
   if (facts.isClockSynchronised === undefined)
     process.stderr.write(
-      'warning: nobody could say whether time servers set the clock; see to it (chronyc tracking)\n',
+      'warning: could not determine whether the clock is synchronised; check it with "chronyc tracking"\n',
     );
   // No reason to stop an upgrade half-way: it worked yesterday.
   for (const one of calls === undefined ? [] : decidePasswordProblems(calls.telephony))

@@ -13,11 +13,13 @@ export function decideDispatchProblems(site: Site, calls: ServingDocuments): rea
     .toSorted();
   return findOneSided(nodes, calls).map(({ departmentId, node, seatIndex, isOfEmergencies }) => {
     const other = nodes.find((id) => id !== node) ?? '';
-    const whose = isOfEmergencies ? `that takes emergencies of "${departmentId}"` : `of "${departmentId}"`;
+    const whose = isOfEmergencies
+      ? `that takes emergency calls for "${departmentId}"`
+      : `of "${departmentId}"`;
     return {
       path: `telephony.seats[${String(seatIndex)}].dispatchNode`,
-      problem: `every seat ${whose} is dispatched by node ${node}: cut off from it, callers at ${other} wait for nobody`,
-      fix: `Write "dispatchNode": "${other}" there, or at another of these seats.`,
+      problem: `every seat ${whose} is dispatched by node ${node}: during a partition, callers on node ${other} have no agents`,
+      fix: `Set "dispatchNode": "${other}" on this seat or another of these seats.`,
     };
   });
 }

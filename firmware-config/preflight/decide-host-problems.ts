@@ -34,7 +34,7 @@ function decideInterfaceProblems(facts: WorldFacts, site: Site, node: NodeDocume
       {
         path: 'node.interface',
         problem: `this machine has no interface "${node.interface}"`,
-        fix: `Name the one on the service LAN; there are: ${known}.`,
+        fix: `Specify the interface on the service LAN. Available: ${known}.`,
       },
     ];
   }
@@ -46,8 +46,8 @@ function decideInterfaceProblems(facts: WorldFacts, site: Site, node: NodeDocume
       problem: `${address} is not on the interface "${node.interface}"`,
       fix:
         elsewhere === undefined
-          ? 'Give the machine this address, or check that this is the machine that the document means.'
-          : `It is on "${elsewhere}": name that in node.interface, or move the address.`,
+          ? 'Assign this address to the machine, or check that the node config belongs to this machine.'
+          : `It is on "${elsewhere}": set node.interface to that interface, or move the address.`,
     },
   ];
 }
@@ -58,7 +58,7 @@ function decideAddressProblems(facts: WorldFacts, site: Site, node: NodeDocument
     return [
       {
         path: 'machine.network',
-        problem: `nobody could be asked who has the service addresses: ${facts.arpProblem}`,
+        problem: `could not check whether the service addresses are in use: ${facts.arpProblem}`,
         fix: 'Run this check as root, with the package iputils-arping installed and the interface up.',
       },
     ];
@@ -73,8 +73,8 @@ function decideAddressProblems(facts: WorldFacts, site: Site, node: NodeDocument
       .filter(({ address, mac }) => address === serviceAddress && !partnerMacs.includes(mac))
       .map(({ address, mac }) => ({
         path: `${nodePath(site, id)}.serviceAddress`,
-        problem: `${address} is answered by another machine, with the network card ${mac}`,
-        fix: 'Take the address away from that machine, or give another one here, on every node.',
+        problem: `${address} is in use by another machine (MAC address ${mac})`,
+        fix: 'Remove the address from that machine, or choose another address on every node.',
       })),
   );
 }
@@ -84,8 +84,8 @@ function decideDataProblems({ writeProblem, freeBytes }: FolderFacts, path: stri
     return [
       {
         path: 'node.paths.data',
-        problem: `nothing can be written to ${path}: ${writeProblem}`,
-        fix: 'Mount the disk for writing, or name another folder.',
+        problem: `cannot write to ${path}: ${writeProblem}`,
+        fix: 'Mount the disk read-write, or choose another folder.',
       },
     ];
   }
@@ -94,7 +94,7 @@ function decideDataProblems({ writeProblem, freeBytes }: FolderFacts, path: stri
     {
       path: 'node.paths.data',
       problem: `${path} has ${String(Math.floor(freeBytes / MIB))} MiB left`,
-      fix: `Free space until there are ${String(DATA_FREE_BYTES_MIN / MIB)} MiB, or name a folder on a larger disk.`,
+      fix: `Free at least ${String(DATA_FREE_BYTES_MIN / MIB)} MiB, or choose a folder on a larger disk.`,
     },
   ];
 }
@@ -104,14 +104,14 @@ function decideRunProblems(facts: WorldFacts, path: string): Problem[] {
   if (facts.runFolder.fileSystem !== 'tmpfs') {
     problems.push({
       path: 'node.paths.run',
-      problem: `${path} is on a disk, and live state holds the keys of calls`,
-      fix: 'Name a folder on a tmpfs, such as one below /run.',
+      problem: `${path} is on a disk, but live state contains SRTP keys`,
+      fix: 'Choose a folder on a tmpfs, such as one under /run.',
     });
   }
   if (facts.swapBytes > 0) {
     problems.push({
       path: 'machine.swap',
-      problem: 'memory can be written to a swap disk, and live state holds the keys of calls',
+      problem: 'swap is enabled, but live state contains SRTP keys',
       fix: 'Run "swapoff -a" and remove swap from /etc/fstab.',
     });
   }
@@ -120,19 +120,19 @@ function decideRunProblems(facts: WorldFacts, path: string): Problem[] {
 
 function decideClockProblems(facts: WorldFacts): Problem[] {
   const { wallMs, builtAtMs, partnerClockOffsetMs: offsetMs } = facts;
-  const fix = 'Let chrony or systemd-timesyncd set the clock and wait until it is synchronised.';
+  const fix = 'Enable chrony or systemd-timesyncd and wait until the clock is synchronised.';
   if (wallMs < builtAtMs) {
     const [shown, built] = [wallMs, builtAtMs].map((ms) => new Date(ms).toISOString());
     return [
       {
         path: 'machine.clock',
-        problem: `shows ${String(shown)}, before this program was built (${String(built)})`,
+        problem: `shows ${String(shown)}, which is before this program was built (${String(built)})`,
         fix,
       },
     ];
   }
   if (facts.isClockSynchronised === false)
-    return [{ path: 'machine.clock', problem: 'is set by no time server', fix }];
+    return [{ path: 'machine.clock', problem: 'is not synchronised with a time server', fix }];
   if (offsetMs === undefined || Math.abs(offsetMs) <= CLOCK_OFFSET_MS_MAX) return [];
   const direction = offsetMs > 0 ? 'behind' : 'ahead of';
   const offset = `${String(Math.round(Math.abs(offsetMs)))} ms`;
@@ -153,15 +153,15 @@ function decideCapacityProblems(facts: WorldFacts, site: Site, node: NodeDocumen
     problems.push({
       path: 'machine.memory',
       problem: `is ${String(Math.floor(facts.memoryBytes / MIB))} MiB`,
-      fix: `Give the machine ${String(memoryMin / MIB)} MiB or more.`,
+      fix: `Provide at least ${String(memoryMin / MIB)} MiB of memory.`,
     });
   }
   const openFiles = Math.max(...planServices(site, node).map(({ openFilesMax }) => openFilesMax ?? 0));
   if (facts.openFilesMax < openFiles) {
     problems.push({
       path: 'machine.openFiles',
-      problem: `a process may open ${String(facts.openFilesMax)} files, and the media relay needs ${String(openFiles)}`,
-      fix: `Set fs.nr_open to ${String(openFiles)} or more (1048576 is the default of Debian).`,
+      problem: `the open-file limit is ${String(facts.openFilesMax)}, but rtpengine needs ${String(openFiles)}`,
+      fix: `Set fs.nr_open to ${String(openFiles)} or more (the Debian default is 1048576).`,
     });
   }
   return problems;

@@ -14,7 +14,7 @@ export function decideNumberProblems({ numberPlan, numbers, outbound, otherwise 
   const rules = [...numbers, ...outbound.filter(({ trunkIds }) => trunkIds.length > 0)];
   const missed = SERVICES.filter((service) => !rules.some(({ number }) => matchesNumber(number, service)));
   if (missed.length === 0) return [];
-  const problem = `${missed.join(', ')} cannot be dialled from any phone of the house`;
+  const problem = `${missed.join(', ')} cannot be dialled from any internal phone`;
   return [
     { path: 'routing.outbound', problem, fix: 'Add a rule with "number": "1*" and the trunks for it.' },
   ];

@@ -18,8 +18,8 @@ function isGuessed({ extension, user, ha1 }: TelephonySeat, realm: string): bool
 export function decidePasswordProblems({ seats, realm }: Telephony): readonly Problem[] {
   return seats.flatMap((seat, index) => {
     if (!isGuessed(seat, realm)) return [];
-    const problem = `anybody guesses the password of ${seat.extension}`;
-    const fix = 'Give the phone one that "openssl rand -hex 12" prints, and make ha1 of it.';
+    const problem = `the password of ${seat.extension} is easy to guess`;
+    const fix = 'Generate a password with "openssl rand -hex 12", set it on the phone and recompute ha1.';
     return [{ path: `telephony.seats[${String(index)}].ha1`, problem, fix }];
   });
 }

@@ -67,15 +67,15 @@ function isInTheWay(held: HeldPort, wanted: WantedPort): boolean {
 }
 
 function holderOf({ program, pid }: HeldPort): string {
-  if (program === '') return 'a process that this user may not see';
+  if (program === '') return 'a process that this user cannot see';
   return pid === undefined ? program : `${program} (process ${String(pid)})`;
 }
 
 function fixFor({ unit, program }: HeldPort): string {
   if (unit !== undefined)
-    return `Run "systemctl disable --now ${unit}", or give another port, on every node.`;
-  if (program === '') return 'Run this check as root to see which.';
-  return 'End that process, or give another port, on every node.';
+    return `Run "systemctl disable --now ${unit}", or choose another port on every node.`;
+  if (program === '') return 'Run this check as root to identify the process.';
+  return 'Stop that process, or choose another port on every node.';
 }
 
 /** One per process: another media relay may hold thousands of the range. */
@@ -107,8 +107,8 @@ export function decideSshProblems({ heldPorts }: WorldFacts, { sshPort }: NodeDo
   return [
     {
       path: 'node.sshPort',
-      problem: `SSH listens at port ${String(first)}, and port ${String(sshPort)} alone would be open for it`,
-      fix: `Write "sshPort": ${String(first)}, or let SSH listen there.`,
+      problem: `SSH listens on port ${String(first)}, but the firewall would open only port ${String(sshPort)}`,
+      fix: `Set "sshPort": ${String(first)}, or move SSH to the configured port.`,
     },
   ];
 }

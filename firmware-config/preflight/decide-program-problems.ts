@@ -11,7 +11,7 @@ const NODE_MINORS: ReadonlyMap<number, number> = new Map([
   [20, 19],
   [22, 12],
 ]);
-const INSTALL_NODE = 'Install Node 22.12 or later, or 20.19 or a later 20, or write where it is.';
+const INSTALL_NODE = 'Install Node 22.12 or later (or 20.x from 20.19), or correct the path.';
 
 /** Debian packages by the program that is needed of each. */
 const PACKAGES: Readonly<Record<string, string>> = {
@@ -45,11 +45,11 @@ function whereToLook(program: string, { paths }: NodeDocument): Pick<Problem, 'p
   const name = PACKAGES[program];
   if (name !== undefined) return { path: 'machine.packages', fix: `Run "apt-get install ${name}".` };
   if (program === paths.rqlited)
-    return { path: 'node.paths.rqlited', fix: 'Put rqlited there, or write where it is.' };
+    return { path: 'node.paths.rqlited', fix: 'Install rqlited there, or correct the path.' };
   if (program === paths.node) return { path: 'node.paths.node', fix: INSTALL_NODE };
   return {
     path: 'node.paths.wardline',
-    fix: 'Put the built release there (docs/installation.md), or write where it is.',
+    fix: 'Install the built release there (docs/installation.md), or correct the path.',
   };
 }
 
@@ -57,8 +57,8 @@ function whereToLook(program: string, { paths }: NodeDocument): Pick<Problem, 'p
 function closedProblem(program: string, path: string, { paths }: NodeDocument): Problem {
   const folder = `${paths.wardline}/`;
   const opened = program.startsWith(folder) ? folder : program;
-  const fix = `Run "chmod -R go+rX ${opened}", and let others enter the folders above it.`;
-  return { path, problem: `${program} is closed to the users of the services`, fix };
+  const fix = `Run "chmod -R go+rX ${opened}", and make its parent folders accessible to other users.`;
+  return { path, problem: `${program} is not accessible to the service users`, fix };
 }
 
 /** A release that was not built lacks every file of it. */
@@ -75,9 +75,15 @@ export function decideProgramProblems(facts: WorldFacts, site: Site, node: NodeD
   const found = neededFiles(site, node).flatMap((program): Problem[] => {
     const file = facts.programs.get(program);
     const { path, fix } = whereToLook(program, node);
-    if (file === undefined) return [{ path, problem: `${program} is not there`, fix }];
+    if (file === undefined) return [{ path, problem: `${program} does not exist`, fix }];
     if (HIDDEN.test(file))
-      return [{ path, problem: `services do not see ${file}`, fix: 'Put it below /opt or /usr/local.' }];
+      return [
+        {
+          path,
+          problem: `${file} is not visible inside the service sandbox`,
+          fix: 'Move it under /opt or /usr/local.',
+        },
+      ];
     return facts.closedPrograms.has(program) ? [closedProblem(program, path, node)] : [];
   });
   const problems = oncePerFix(found);

@@ -12,7 +12,7 @@ function findLeadingZeros(value: unknown, path: string): Problem[] {
   if (typeof value === 'string') {
     const plain = value.replaceAll(ZEROS, '');
     if (plain === value || !ADDRESS.test(value)) return [];
-    const problem = `in ${value} a number begins with 0, and programs read that differently`;
+    const problem = `${value} contains a number with a leading zero, which programs interpret inconsistently`;
     return [{ path, problem, fix: `Write ${plain}.` }];
   }
   if (typeof value !== 'object' || value === null) return [];

@@ -50,11 +50,17 @@ export function namedFiles(
 export function decideNamedFileProblems(files: readonly NamedFileFacts[]): Problem[] {
   return files.flatMap(({ path, file, user, state }): Problem[] => {
     if (state === 'missing')
-      return [{ path, problem: `${file} is not there`, fix: 'Put the file there, or write where it is.' }];
+      return [{ path, problem: `${file} does not exist`, fix: 'Put the file there, or correct the path.' }];
     if (HIDDEN.test(file))
-      return [{ path, problem: `services do not see ${file}`, fix: 'Put it below /etc, and write that.' }];
+      return [
+        {
+          path,
+          problem: `${file} is not visible inside the service sandbox`,
+          fix: 'Move it under /etc and update the path.',
+        },
+      ];
     if (state === 'readable') return [];
-    const fix = `Run "chgrp ${user} ${file}" and "chmod g+r ${file}", and let others enter its folder.`;
-    return [{ path, problem: `${file} is closed to the user ${user}`, fix }];
+    const fix = `Run "chgrp ${user} ${file}" and "chmod g+r ${file}", and make its folder accessible to other users.`;
+    return [{ path, problem: `${file} is not readable by the user ${user}`, fix }];
   });
 }

@@ -12,30 +12,31 @@ const HOST_SETTINGS: readonly KernelSetting[] = [
     name: 'vm.overcommit_memory',
     value: '1',
     reason:
-      'Redis rewrites its log in a copy of itself, which the kernel refuses when live state fills half of memory.',
+      'Redis forks to rewrite its log. Without overcommit the fork fails once live state fills half of memory.',
   },
   {
     name: 'vm.swappiness',
     value: '0',
-    reason: 'Live state holds SRTP keys: a node has no swap, and if somebody adds some, it is used last.',
+    reason:
+      'Live state contains SRTP keys. A node has no swap; if swap is added, it is used only as a last resort.',
   },
   {
     name: 'kernel.sched_rt_runtime_us',
     value: '950000',
     reason:
-      'A twentieth of each second is left to others, so that a relay running wild at real-time priority can be ended.',
+      'Reserve 5% of each second for other tasks, so that a runaway rtpengine at real-time priority can be killed.',
   },
   {
     name: 'kernel.sched_autogroup_enabled',
     value: '0',
     reason:
-      'Each service is a session, and sessions would get equal shares whatever Nice= says: a page as much as a call.',
+      'Autogrouping gives every service an equal CPU share regardless of Nice=, so the panel would compete with calls.',
   },
   {
     name: 'net.core.rmem_max',
     value: '4194304',
     reason:
-      'After a takeover answers arrive at a thousand a second on one SIP socket; the 208 KiB that may be asked for otherwise hold about 90.',
+      'After a takeover one SIP socket receives 1,000 responses per second; the default limit of 208 KiB holds about 90.',
   },
 ];
 

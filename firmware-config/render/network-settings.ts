@@ -13,7 +13,8 @@ export interface KernelSetting {
 const NONLOCAL_BIND: KernelSetting = {
   name: 'net.ipv4.ip_nonlocal_bind',
   value: '1',
-  reason: 'A process that starts before its address is there would end, and be given up.',
+  reason:
+    'A process that starts before its address is configured would exit and eventually be marked as failed.',
 };
 
 export function networkSettings(site: Site, node: NodeDocument): readonly KernelSetting[] {
@@ -23,24 +24,24 @@ export function networkSettings(site: Site, node: NodeDocument): readonly Kernel
     {
       ...NONLOCAL_BIND,
       reason:
-        "Sockets are bound on the partner's address before it moves here; that is why takeover is instant.",
+        "Sockets are bound to the partner's address before it moves here, which makes takeover instant.",
     },
     { name: 'net.ipv6.ip_nonlocal_bind', value: '1', reason: 'The same for IPv6.' },
     {
       name: 'net.ipv4.conf.all.arp_ignore',
       value: '1',
-      reason: 'Answer ARP only for addresses of the interface that was asked.',
+      reason: 'Reply to ARP only for addresses on the receiving interface.',
     },
     {
       name: 'net.ipv4.conf.all.arp_announce',
       value: '2',
-      reason: 'Ask by ARP with an address that belongs to the interface.',
+      reason: 'Send ARP requests from an address on the outgoing interface.',
     },
     {
       name: 'net.ipv4.ip_local_reserved_ports',
       value: `${String(portMin)}-${String(portMax)}`,
       reason:
-        "A name lookup on a random port would hold the very port that a partner's call has to be taken over on.",
+        "A DNS lookup on an ephemeral port could occupy a port that is needed to take over one of the partner's calls.",
     },
   ];
 }

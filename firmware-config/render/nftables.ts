@@ -30,8 +30,8 @@ function voters(site: Site, node: NodeDocument): string[] {
 }
 
 const UNTRACKED_CHAINS = [
-  '  # Before connections are looked up: a service address has none, so a connection table that is full, or that of',
-  '  # a node which has just taken over, cannot lose a packet of a call.',
+  '  # Service addresses bypass connection tracking, so call packets cannot be dropped by a full tracking table or by',
+  '  # the empty table of a node that has just taken over.',
   '  chain untracked-in {',
   '    type filter hook prerouting priority raw; policy accept;',
   '    ip daddr @service notrack',
@@ -44,7 +44,7 @@ const UNTRACKED_CHAINS = [
 
 /** By type, because an error about untracked traffic is related to no connection. */
 const ICMP = [
-  '    # Errors too, for without "fragmentation needed" large SIP messages and TLS handshakes vanish on a WAN with a',
+  '    # Accept ICMP errors: without "fragmentation needed", large SIP messages and TLS handshakes are lost on a WAN with a',
   '    # smaller MTU.',
   '    icmp type { destination-unreachable, time-exceeded, parameter-problem, echo-request, echo-reply } accept',
   '    icmpv6 type { destination-unreachable, packet-too-big, time-exceeded, parameter-problem, echo-request, echo-reply, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept',
@@ -55,7 +55,7 @@ function pairRules(site: Site, node: NodeDocument): string[] {
   if (partner === undefined) return [];
   const from = `    iifname "${node.interface}" ip saddr ${partner.address}`;
   return [
-    '    # Live state holds SRTP keys, and an advert decides who owns an address: the partner alone.',
+    '    # Only the partner is allowed: live state contains SRTP keys, and VRRP advertisements decide address ownership.',
     `${from} tcp dport { ${String(site.ports.redisLink)}, ${String(site.ports.callLink)} } accept`,
     `${from} ip protocol vrrp accept`,
   ];
@@ -74,11 +74,11 @@ function callPorts(site: Site): { readonly udp: string; readonly tcp: string } {
 function serviceChain(site: Site): string[] {
   const ports = callPorts(site);
   return [
-    '  # No rule here may ask for the state of a connection.',
+    '  # Rules in this chain must not depend on connection state.',
     '  chain to-service {',
     `    ${ports.udp} accept`,
-    '    # What does not open a connection belongs to one: to ours, or to one that the partner had, which the kernel',
-    '    # answers with RST.',
+    '    # Any segment other than an initial SYN belongs to a local connection or to one that the partner had. The kernel',
+    '    # answers the latter with RST.',
     '    tcp flags & (syn | ack) != syn accept',
     `    ${ports.tcp} accept`,
     '    drop',
@@ -118,7 +118,7 @@ function inputChain(site: Site, node: NodeDocument): string[] {
 export function renderNftables(site: Site, node: NodeDocument): string {
   const isWitness = getNode(site, node.nodeId).role === 'witness';
   const lines = [
-    '# Declared first, so that deleting it is no error the first time; all of this file is one transaction.',
+    '# Declare the table first so that the delete succeeds on the first load. The whole file is one transaction.',
     'table inet wardline',
     'delete table inet wardline',
     'table inet wardline {',

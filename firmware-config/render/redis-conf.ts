@@ -29,25 +29,25 @@ function common(node: NodeDocument, { which, port, password }: Instance): string
     'daemonize no',
     'supervised systemd',
     `port ${String(port)}`,
-    '# Other users of this machine must not read keys of calls.',
+    '# Other users of this machine must not be able to read SRTP keys.',
     `requirepass ${password}`,
     `dir ${node.paths.run}/live-state/${which}`,
-    '# The folder is on tmpfs: a crash of the process loses nothing, a power cut everything (continuity rule 10).',
+    '# The folder is on tmpfs: data survives a process crash but not a power failure (continuity rule 10).',
     '# Without the log, a master restarted after 100 ms comes back empty and wipes its replica (measured).',
     'save ""',
     'appendonly yes',
     'appendfsync no',
-    '# rtpengine learns of calls by these events; a replica emits them for what it replicates too (measured).',
+    '# rtpengine discovers calls through these events; a replica also emits them for replicated keys (measured).',
     'notify-keyspace-events KEA',
-    '# A partner that lost power sends no FIN: find out by itself.',
+    '# A partner that loses power sends no FIN, so dead connections must be detected here.',
     'tcp-keepalive 10',
     'repl-timeout 5',
     'repl-ping-replica-period 1',
-    '# A full copy goes through the socket, never through a file.',
+    '# A full resynchronisation is streamed over the socket and never written to a file.',
     'repl-diskless-sync yes',
     'repl-diskless-sync-delay 0',
     'repl-diskless-load swapdb',
-    '# Full memory is an alarm, never silently forgotten calls.',
+    '# When memory is full, fail writes and raise an alarm instead of silently evicting calls.',
     'maxmemory-policy noeviction',
   ];
 }
@@ -60,7 +60,10 @@ export function renderRedisOwnConf(site: Site, node: NodeDocument, password: str
     ...common(node, { which: 'own', port: site.ports.redisOwn, password }),
     hasPartner ? `bind 127.0.0.1 ${address}` : 'bind 127.0.0.1',
     ...(hasPartner
-      ? ['# nftables lets only the partner in, and only here.', `tls-port ${String(site.ports.redisLink)}`]
+      ? [
+          '# nftables lets the partner connect to this port only, and blocks all other hosts.',
+          `tls-port ${String(site.ports.redisLink)}`,
+        ]
       : []),
     ...(hasPartner ? linkLines(node) : []),
   ];
@@ -78,7 +81,7 @@ export function renderRedisPartnerConf(site: Site, node: NodeDocument, password:
     `masterauth ${password}`,
     'tls-replication yes',
     ...linkLines(node),
-    "# rtpengine deletes a call it cannot restore from every Redis it may write to: it must not reach the owner's.",
+    "# rtpengine deletes a call that it cannot restore from every writable Redis, so it must not reach the owner's.",
     'replica-read-only yes',
     'replica-serve-stale-data yes',
   ];

@@ -104,7 +104,8 @@ export function renderNode(
     file('node.json', sealDocument('node', node)),
   ];
   if (getNode(site, node.nodeId).role === 'witness') return documents;
-  if (calls === undefined) throw new RangeError(`node ${node.nodeId} takes calls and is not told how`);
+  if (calls === undefined)
+    throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
   const forPair =
     findPartner(site, node.nodeId) === undefined
       ? []

@@ -33,7 +33,7 @@ const COMMON = [
   'RemoveIPC=yes',
   'SystemCallArchitectures=native',
   'SystemCallErrorNumber=EPERM',
-  '# Keys of calls are in memory: neither a crash nor a full memory may write it to a disk.',
+  '# SRTP keys are held in memory, so neither core dumps nor swapping may write it to disk.',
   'LimitCORE=0',
   'MemorySwapMax=0',
 ];
@@ -60,30 +60,30 @@ const NEEDS: Readonly<Record<SandboxNeed, Loosening>> = {
     lines: ['MemoryDenyWriteExecute=no'],
   },
   interfaces: {
-    reason: 'Network interfaces are asked for, and changed, over netlink.',
+    reason: 'Network interfaces are queried and configured over netlink.',
     lines: ['RestrictAddressFamilies=AF_NETLINK'],
   },
   packets: {
-    reason: 'ARP is no IP.',
+    reason: 'ARP needs packet sockets.',
     lines: ['RestrictAddressFamilies=AF_PACKET'],
   },
   arping: {
-    reason: 'arping gives up every other right before it begins, and ends when it may not (measured).',
+    reason: 'arping drops its other privileges at start-up and exits if it cannot (measured).',
     lines: ['SystemCallFilter=capset setuid'],
   },
   otherProcesses: {
-    reason: 'It reports whether processes of other users run.',
+    reason: "The service reports whether other users' processes are running.",
     lines: ['ProtectProc=default'],
   },
   sharedFiles: {
-    reason: 'Processes of other users read what it writes.',
+    reason: "Other users' processes read the files that this service writes.",
     lines: ['UMask=0022'],
   },
 };
 
 function realtime(priorityMax: number): Loosening {
   return {
-    reason: 'Media and adverts are late when anything else runs first (services/realtime.ts).',
+    reason: 'Media and VRRP advertisements are delayed if other tasks run first (services/realtime.ts).',
     lines: [
       'RestrictRealtime=no',
       `LimitRTPRIO=${String(priorityMax)}`,
@@ -94,7 +94,7 @@ function realtime(priorityMax: number): Loosening {
 
 /** Inside a user namespace a capability counts for nothing outside of it. */
 const OWN_CAPABILITIES: Loosening = {
-  reason: 'Its capabilities must count for the machine.',
+  reason: "The service needs its capabilities in the host's user namespace.",
   lines: ['PrivateUsers=no'],
 };
 
@@ -122,7 +122,7 @@ function isAddition(line: string): boolean {
 function writableLines(paths: readonly string[]): string[] {
   if (paths.length === 0) return [];
   return [
-    '# "-": the first command that makes a folder would otherwise end for want of it (measured).',
+    '# The "-" prefix allows a missing folder; otherwise the command that creates it would fail (measured).',
     ...paths.map((path) => `ReadWritePaths=-${path.replaceAll('%', '%%')}`),
   ];
 }

@@ -30,7 +30,7 @@ export function unitName(serviceName: string): string {
  */
 function quoteWord(word: string): string {
   if (/[\r\n]/.test(word))
-    throw new RangeError(`a line break in a word of a command: ${JSON.stringify(word)}`);
+    throw new RangeError(`a command argument contains a line break: ${JSON.stringify(word)}`);
   const literal = word.replaceAll('%', '%%').replaceAll('$', '$$$$');
   if (/^[\w@:.,/+=%$-]+$/.test(literal)) return literal;
   return `"${literal.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
@@ -63,11 +63,11 @@ function unitSection(spec: ServiceSpec, node: NodeDocument): string[] {
   return [
     '[Unit]',
     `Description=Wardline: ${spec.description}`,
-    '# Not network-online: it waits for a link, and addresses are bound before they are there (ip_nonlocal_bind).',
+    '# Not network-online, which waits for a link: sockets can bind before their address exists (ip_nonlocal_bind).',
     `After=network.target ${wanted}`,
-    '# Not Requires: what one service lacks is its own affair, and a restart of one restarts no other.',
+    '# Not Requires: each service handles missing dependencies itself, and restarting one must not restart another.',
     `Wants=${wanted}`,
-    '# The first start counts, too.',
+    '# The limit includes the first start.',
     `StartLimitIntervalSec=${String(spec.restartsWindowSeconds)}`,
     `StartLimitBurst=${String(spec.restartsMax + 1)}`,
   ];
@@ -102,7 +102,7 @@ function processLines(spec: ServiceSpec): string[] {
     `RestartSec=${String(spec.restartDelayMs)}ms`,
     `TimeoutStartSec=${String(READY_DEADLINE_SECONDS)}`,
     `TimeoutStopSec=${String(spec.stopTimeoutSeconds)}`,
-    '# The main process is asked to stop; what it leaves behind is ended.',
+    '# Only the main process receives the stop signal; any remaining processes are then killed.',
     'KillMode=mixed',
     `KillSignal=${spec.stopSignal}`,
     ...(watchdogSeconds === undefined ? [] : [`WatchdogSec=${String(watchdogSeconds)}`]),
@@ -147,7 +147,7 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
   });
   const service = [
     '[Unit]',
-    'Description=Wardline: starts services that have failed once more',
+    'Description=Wardline: restart failed services',
     '',
     '[Service]',
     'Type=oneshot',
@@ -156,7 +156,7 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
   ];
   const timer = [
     '[Unit]',
-    'Description=Wardline: looks for services that have failed',
+    'Description=Wardline: check for failed services periodically',
     '',
     '[Timer]',
     'OnBootSec=60',
@@ -182,7 +182,7 @@ export function renderRestartUnits(node: NodeDocument): readonly NamedUnit[] {
     `case "$name" in ${RESTARTABLE.join('|')}) ${restart};; esac; done`;
   const service = [
     '[Unit]',
-    'Description=Wardline: restarts what the panel has ordered',
+    'Description=Wardline: restart services on request from the panel',
     '',
     '[Service]',
     'Type=oneshot',
@@ -191,7 +191,7 @@ export function renderRestartUnits(node: NodeDocument): readonly NamedUnit[] {
   ];
   const path = [
     '[Unit]',
-    'Description=Wardline: looks for orders to restart a service',
+    'Description=Wardline: watch for service restart requests',
     '',
     '[Path]',
     `DirectoryNotEmpty=${folder.replaceAll('%', '%%')}`,
@@ -212,7 +212,7 @@ export function renderPacketFilterUnit(node: NodeDocument): NamedUnit {
     '[Unit]',
     'Description=Wardline: packet filter',
     'DefaultDependencies=no',
-    "# Debian's unit empties every table whenever it starts or reloads: ours is loaded again after it.",
+    "# Debian's nftables unit flushes all tables when it starts or reloads, so this table is reloaded after it.",
     'After=nftables.service',
     'PartOf=nftables.service',
     'ReloadPropagatedFrom=nftables.service',

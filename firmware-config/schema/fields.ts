@@ -3,18 +3,18 @@ import Type from 'typebox';
 
 export const strict = { additionalProperties: false } as const;
 
-export const version = Type.Literal(1, { description: 'This release reads version 1.' });
+export const version = Type.Literal(1, { description: 'This release supports only version 1.' });
 
 export const id = (what: string) =>
   Type.String({
     pattern: '^[a-z][a-z0-9-]{0,31}$',
-    description: `Name ${what} with a-z, 0-9 and "-", beginning with a letter.`,
+    description: `Enter an ID for ${what} using a-z, 0-9 and "-", starting with a letter.`,
   });
 
 export const name = Type.String({
   minLength: 1,
   maxLength: 64,
-  description: 'Give a name of at most 64 characters.',
+  description: 'Enter a name of at most 64 characters.',
 });
 
 /** What people read, in both languages of the panel. */
@@ -23,7 +23,7 @@ export const names = Type.Object({ zh: name, en: name }, strict);
 export const address = (what: string) =>
   Type.String({
     pattern: '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}$',
-    description: `Give ${what} as an IPv4 address such as 10.77.0.1.`,
+    description: `Enter ${what} as an IPv4 address such as 10.77.0.1.`,
   });
 
 export const port = (defaultPort: number) =>
@@ -31,7 +31,7 @@ export const port = (defaultPort: number) =>
     minimum: 1,
     maximum: 65_535,
     default: defaultPort,
-    description: 'Give a port from 1 to 65535.',
+    description: 'Enter a port from 1 to 65535.',
   });
 
 export const milliseconds = (minimum: number, maximum: number, defaultMs?: number) =>
@@ -39,7 +39,7 @@ export const milliseconds = (minimum: number, maximum: number, defaultMs?: numbe
     minimum,
     maximum,
     ...(defaultMs === undefined ? {} : { default: defaultMs }),
-    description: `Give whole milliseconds from ${String(minimum)} to ${String(maximum)}.`,
+    description: `Enter a whole number of milliseconds from ${String(minimum)} to ${String(maximum)}.`,
   });
 
 export const count = (minimum: number, maximum: number, defaultCount?: number) =>
@@ -47,15 +47,15 @@ export const count = (minimum: number, maximum: number, defaultCount?: number) =
     minimum,
     maximum,
     ...(defaultCount === undefined ? {} : { default: defaultCount }),
-    description: `Give a whole number from ${String(minimum)} to ${String(maximum)}.`,
+    description: `Enter a whole number from ${String(minimum)} to ${String(maximum)}.`,
   });
 
 export const truth = (defaultValue: boolean) =>
-  Type.Boolean({ default: defaultValue, description: 'Write true or false.' });
+  Type.Boolean({ default: defaultValue, description: 'Use true or false.' });
 
 export const path = (defaultPath?: string) =>
   Type.String({
     pattern: '^/[^\\s]+$',
     ...(defaultPath === undefined ? {} : { default: defaultPath }),
-    description: 'Give an absolute path without spaces.',
+    description: 'Enter an absolute path without spaces.',
   });

@@ -8,12 +8,12 @@ export const NodeDocumentSchema = Type.Object(
     version,
     nodeId: Type.String({
       pattern: '^[a-z][a-z0-9]{0,7}$',
-      description: "Give the node's id in the site document.",
+      description: "Enter the node's ID from the site config.",
     }),
     interface: Type.String({
       pattern: '^[a-zA-Z0-9_.-]{1,15}$',
       default: DEFAULTS.interface,
-      description: 'Give the name of the network interface on the service LAN, such as eth0.',
+      description: 'Enter the name of the network interface on the service LAN, such as eth0.',
     }),
     /** Where the machine's own SSH listens: the packet filter lets it in there. */
     sshPort: port(DEFAULTS.sshPort),
@@ -26,7 +26,7 @@ export const NodeDocumentSchema = Type.Object(
       minimum: 8,
       maximum: 99,
       default: DEFAULTS.rqlitedMajor,
-      description: 'Give the major version that "rqlited -version" prints, 8 or later.',
+      description: 'Enter the major version that "rqlited -version" prints, 8 or later.',
     }),
     paths: Type.Object(
       {

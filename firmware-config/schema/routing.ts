@@ -7,19 +7,24 @@ import { id, names, strict, version } from './fields.js';
 
 const numberPattern = Type.String({
   pattern: '^(\\+\\d{3,15}|\\+\\d{1,14}\\*|\\d{2,15}|\\d{1,14}\\*|\\+?\\*)$',
-  description: 'Give a number such as +861065123456 or 120, or its beginning with "*" behind it.',
+  description: 'Enter a number such as +861065123456 or 120, or a prefix followed by "*".',
 });
 
 const time = Type.String({
   pattern: '^(([01]\\d|2[0-3]):[0-5]\\d|24:00)$',
-  description: 'Give a time such as 08:30, or 24:00 for the end of the day.',
+  description: 'Enter a time such as 08:30, or 24:00 for the end of the day.',
 });
 
 const hours = { from: time, to: time };
 
 const target = {
   departmentId: id('the department'),
-  priority: Type.Integer({ minimum: 0, maximum: 9, default: 0, description: 'Give a priority from 0 to 9.' }),
+  priority: Type.Integer({
+    minimum: 0,
+    maximum: 9,
+    default: 0,
+    description: 'Enter a priority from 0 to 9.',
+  }),
   skills: Type.Array(id('the skill'), { default: [], maxItems: 10, description: 'List at most 10 skills.' }),
 };
 
@@ -36,7 +41,7 @@ const action = Type.Union(
 );
 
 const digits = (what: string, example: string) =>
-  Type.String({ pattern: '^\\d{1,6}$', description: `Give ${what} as digits such as ${example}.` });
+  Type.String({ pattern: '^\\d{1,6}$', description: `Enter ${what} as digits, such as ${example}.` });
 
 export const DepartmentSchema = Type.Object(
   {
@@ -49,30 +54,34 @@ export const DepartmentSchema = Type.Object(
             Type.Object(
               {
                 days: Type.Array(
-                  Type.Integer({ minimum: 1, maximum: 7, description: 'Give days as 1 (Monday) to 7.' }),
-                  { minItems: 1, maxItems: 7, description: 'List the days, 1 is Monday.' },
+                  Type.Integer({
+                    minimum: 1,
+                    maximum: 7,
+                    description: 'Enter days as 1 (Monday) to 7 (Sunday).',
+                  }),
+                  { minItems: 1, maxItems: 7, description: 'List the days of the week; 1 is Monday.' },
                 ),
                 ...hours,
               },
               strict,
             ),
-            { maxItems: 50, description: 'List at most 50 times of a week.' },
+            { maxItems: 50, description: 'List at most 50 weekly periods.' },
           ),
           exceptions: Type.Array(
             Type.Object(
               {
                 date: Type.String({
                   pattern: '^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$',
-                  description: 'Give a date such as 2026-10-01.',
+                  description: 'Enter a date such as 2026-10-01.',
                 }),
                 hours: Type.Array(Type.Object(hours, strict), {
                   maxItems: 10,
-                  description: 'List the hours of that day, none when it is closed.',
+                  description: 'List the business hours for that date, or none if closed all day.',
                 }),
               },
               strict,
             ),
-            { default: [], maxItems: 400, description: 'List at most 400 days.' },
+            { default: [], maxItems: 400, description: 'List at most 400 dates.' },
           ),
         },
         strict,
@@ -90,13 +99,13 @@ export const RoutingDocumentSchema = Type.Object(
       {
         countryCode: digits('the country code', '86'),
         areaCode: digits('the area code without its prefix', '10'),
-        nationalPrefix: digits('the prefix of national numbers', '0'),
-        internationalPrefix: digits('the prefix of international numbers', '00'),
+        nationalPrefix: digits('the national prefix', '0'),
+        internationalPrefix: digits('the international prefix', '00'),
         shortDigitsMax: Type.Integer({
           minimum: 2,
           maximum: 7,
           default: 5,
-          description: 'Say how many digits a number of the house has at most, from 2 to 7.',
+          description: 'Enter the maximum length of an internal number, from 2 to 7 digits.',
         }),
       },
       strict,
@@ -104,7 +113,7 @@ export const RoutingDocumentSchema = Type.Object(
     departments: Type.Array(DepartmentSchema, {
       minItems: 1,
       maxItems: 200,
-      description: 'List the departments, at least one.',
+      description: 'List at least one department.',
     }),
     numbers: Type.Array(
       Type.Object(
@@ -112,11 +121,11 @@ export const RoutingDocumentSchema = Type.Object(
           id: id('the rule'),
           number: numberPattern,
           ...target,
-          isEmergency: Type.Boolean({ default: false, description: 'Write true or false.' }),
+          isEmergency: Type.Boolean({ default: false, description: 'Use true or false.' }),
         },
         strict,
       ),
-      { minItems: 1, maxItems: 1000, description: 'List the numbers that are dialled, at least one.' },
+      { minItems: 1, maxItems: 1000, description: 'List at least one dialled number.' },
     ),
     callers: Type.Array(
       Type.Object(
@@ -134,28 +143,28 @@ export const RoutingDocumentSchema = Type.Object(
       Type.Object(
         {
           id: id('the rule'),
-          key: Type.String({ pattern: '^[0-9*#]$', description: 'Give one key of a telephone.' }),
+          key: Type.String({ pattern: '^[0-9*#]$', description: 'Enter a single DTMF digit.' }),
           departmentId: Type.Optional(target.departmentId),
           action,
         },
         strict,
       ),
-      { default: [], maxItems: 200, description: 'List at most 200 keys.' },
+      { default: [], maxItems: 200, description: 'List at most 200 DTMF options.' },
     ),
     words: Type.Array(
       Type.Object(
         {
           id: id('the rule'),
           words: Type.Array(
-            Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Give a word.' }),
-            { minItems: 1, maxItems: 200, description: 'List 1 to 200 words.' },
+            Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Enter a keyword.' }),
+            { minItems: 1, maxItems: 200, description: 'List 1 to 200 keywords.' },
           ),
           action,
           confidenceMin: Type.Number({
             minimum: 0,
             maximum: 1,
             default: 0.5,
-            description: 'Give how certain a recogniser has to be, from 0 to 1.',
+            description: 'Enter the minimum recognition confidence, from 0 to 1.',
           }),
         },
         strict,

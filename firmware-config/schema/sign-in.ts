@@ -20,14 +20,14 @@ const dn = (what: string) =>
   Type.String({
     pattern: '^[^=,\\s]+=.+$',
     maxLength: 256,
-    description: `Give the DN of ${what}, such as ou=people,dc=hospital,dc=example.`,
+    description: `Enter the DN of ${what}, such as ou=people,dc=hospital,dc=example.`,
   });
 
 const attribute = (defaultName: string) =>
   Type.String({
     pattern: '^[A-Za-z][A-Za-z0-9-]{0,63}$',
     default: defaultName,
-    description: `Give the name of an attribute, such as ${defaultName}.`,
+    description: `Enter an attribute name, such as ${defaultName}.`,
   });
 
 const claim = (defaultName: string) =>
@@ -35,7 +35,7 @@ const claim = (defaultName: string) =>
     minLength: 1,
     maxLength: 128,
     default: defaultName,
-    description: `Give the name of a claim, such as ${defaultName}.`,
+    description: `Enter a claim name, such as ${defaultName}.`,
   });
 
 const groupsOf = (group: ReturnType<typeof longText>) =>
@@ -45,7 +45,7 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
         group,
         roles: Type.Array(
           Type.Enum(GROUP_ROLES, {
-            description: `Use ${GROUP_ROLES.join(', ')}; a duty manager has a local account.`,
+            description: `Use ${GROUP_ROLES.join(', ')}; a duty manager must have a local account.`,
           }),
           { minItems: 1, maxItems: GROUP_ROLES.length, description: 'List at least one role.' },
         ),
@@ -53,7 +53,7 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
         departments: Type.Array(id('a department'), {
           maxItems: 200,
           default: [],
-          description: 'List ids of departments.',
+          description: 'List department IDs.',
         }),
       },
       strict,
@@ -67,15 +67,15 @@ const LdapSchema = Type.Object(
     servers: Type.Array(
       Type.String({
         pattern: '^ldaps://[A-Za-z0-9.-]+(:\\d{1,5})?$',
-        description: 'Give an address such as ldaps://dc1.hospital.example.',
+        description: 'Enter a URL such as ldaps://dc1.hospital.example.',
       }),
-      { minItems: 1, maxItems: 4, description: 'List one to four servers of the directory.' },
+      { minItems: 1, maxItems: 4, description: 'List one to four directory servers.' },
     ),
     caFile: Type.Optional(path()),
     /** Finds people and groups; it needs to read no more. */
-    readerDn: dn('the account that the panel looks for people with'),
+    readerDn: dn('the bind account used to search for users'),
     readerPasswordFile: path(),
-    peopleDn: dn('what people are below'),
+    peopleDn: dn('the search base for users'),
     /** What people type as their name: uid, or sAMAccountName in Active Directory. */
     nameAttribute: attribute('uid'),
     displayNameAttribute: attribute('cn'),
@@ -91,22 +91,22 @@ const OidcSchema = Type.Object(
     issuer: Type.String({
       pattern: '^https://[^\\s?#]+$',
       maxLength: 256,
-      description: 'Give the issuer as its discovery document names it, beginning with https://.',
+      description: 'Enter the issuer exactly as in its discovery document, starting with https://.',
     }),
     caFile: Type.Optional(path()),
-    clientId: longText('Give the client id by which the provider knows the panel.'),
+    clientId: longText('Enter the client ID registered for the panel at the provider.'),
     clientSecretFile: path(),
     scope: Type.String({
       pattern: '^openid( [!-~]+)*$',
       default: 'openid profile',
-      description: 'Give scopes with a space between them, "openid" first.',
+      description: 'Enter space-separated scopes, starting with "openid".',
     }),
     /** What becomes the name of the account; people are known by `sub`, whatever they are called. */
     nameClaim: claim('preferred_username'),
     groupsClaim: claim('groups'),
     /** What stands on the button of the login page. */
     names,
-    groups: groupsOf(longText('Give the group as the claim has it.')),
+    groups: groupsOf(longText('Enter the group exactly as it appears in the claim.')),
   },
   strict,
 );

@@ -12,9 +12,9 @@ export const PlaceSchema = Type.Object(
     id: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
     subnet: Type.String({
       pattern: '^\\d{1,3}(\\.\\d{1,3}){3}/(8|9|1\\d|2\\d)$',
-      description: 'Give the LAN of the place in CIDR notation such as 10.77.0.0/24.',
+      description: "Enter the location's subnet in CIDR notation, such as 10.77.0.0/24.",
     }),
-    gateway: address('the router of the place'),
+    gateway: address("the location's gateway"),
   },
   strict,
 );
@@ -23,14 +23,14 @@ export const SiteNodeSchema = Type.Object(
   {
     id: Type.String({
       pattern: '^[a-z][a-z0-9]{0,7}$',
-      description: 'Use 1 to 8 characters of a-z and 0-9, beginning with a letter.',
+      description: 'Use 1 to 8 characters from a-z and 0-9, starting with a letter.',
     }),
     place: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
     role: Type.Enum(['full', 'witness'], {
       description: 'Use "full", or "witness" for a node that only votes.',
     }),
-    address: address("the node's own address, which never moves"),
-    serviceAddress: Type.Optional(address('the service address whose home is this node')),
+    address: address("the node's fixed address"),
+    serviceAddress: Type.Optional(address("the node's home service address")),
   },
   strict,
 );
@@ -46,7 +46,7 @@ export const SiteDocumentSchema = Type.Object(
     places: Type.Array(PlaceSchema, {
       minItems: 2,
       maxItems: 3,
-      description: 'List the places "site" and "dr".',
+      description: 'List the locations "site" and "dr".',
     }),
     nodes: Type.Array(SiteNodeSchema, {
       minItems: 3,
@@ -60,14 +60,14 @@ export const SiteDocumentSchema = Type.Object(
           minimum: 1,
           maximum: 30,
           default: DEFAULTS.vrrp.startupDelaySeconds,
-          description: 'Give whole seconds from 1 to 30.',
+          description: 'Enter a whole number of seconds from 1 to 30.',
         }),
         routerIdBase: Type.Integer({
           minimum: 1,
           maximum: 250,
           default: DEFAULTS.vrrp.routerIdBase,
           description:
-            'Give a number from 1 to 250 that no other VRRP router on this LAN uses, nor the one after it.',
+            'Enter a number from 1 to 250. No other VRRP router on this LAN may use this number or the next.',
         }),
       },
       { ...strict, default: {} },
@@ -114,20 +114,21 @@ export const SiteDocumentSchema = Type.Object(
           minimum: 1,
           maximum: 10_000,
           default: DEFAULTS.media.callsMax,
-          description: 'Give how many calls at a time one node of this site carries, as measured.',
+          description: 'Enter the measured number of concurrent calls that one node can handle.',
         }),
         /** rtpengine's only back-stop against calls that nobody ends. */
         finalTimeoutSeconds: Type.Integer({
           minimum: 600,
           maximum: 86_400,
           default: DEFAULTS.media.finalTimeoutSeconds,
-          description: 'Give whole seconds from 600 to 86400; a call longer than this is cut.',
+          description: 'Enter a whole number of seconds from 600 to 86400; longer calls are disconnected.',
         }),
         timeoutSeconds: Type.Integer({
           minimum: 10,
           maximum: 600,
           default: DEFAULTS.media.timeoutSeconds,
-          description: 'Give whole seconds from 10 to 600; a call without media for so long is ended.',
+          description:
+            'Enter a whole number of seconds from 10 to 600; a call with no media for this long is disconnected.',
         }),
       },
       { ...strict, default: {} },
@@ -141,14 +142,14 @@ export const SiteDocumentSchema = Type.Object(
     timeZone: Type.String({
       pattern: '^[A-Z][A-Za-z_-]*(/[A-Z][A-Za-z0-9_+-]*)*$',
       default: DEFAULTS.timeZone,
-      description: 'Give the name of a time zone such as Asia/Shanghai.',
+      description: 'Enter an IANA time zone name such as Asia/Shanghai.',
     }),
     /** Leads to both service addresses and to DR (continuity rule 26). */
     hostName: Type.Optional(
       Type.String({
         pattern: '^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$',
         maxLength: 253,
-        description: 'Give the DNS name of the panel in lower case, such as wardline.hospital.example.',
+        description: "Enter the panel's DNS name in lower case, such as wardline.hospital.example.",
       }),
     ),
     /** Without it there are local accounts only. */

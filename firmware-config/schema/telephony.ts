@@ -13,38 +13,38 @@ const HOUR_MS = 3_600_000;
 const digits = (what: string, most: number, example: string) =>
   Type.String({
     pattern: `^\\d{1,${String(most)}}$`,
-    description: `Give ${what} as 1 to ${String(most)} digits such as ${example}.`,
+    description: `Enter ${what} as 1 to ${String(most)} digits, such as ${example}.`,
   });
 
 const hex = (count: number, what: string) =>
   Type.String({
     pattern: `^[0-9a-f]{${String(count)}}$`,
-    description: `Give ${what} of user:realm:password as ${String(count)} digits 0-9 and a-f.`,
+    description: `Enter ${what} of user:realm:password as ${String(count)} lower-case hex digits.`,
   });
 
 const number = (example: string) =>
   Type.String({
     pattern: '^(\\+\\d{3,15}|\\d{2,15})$',
-    description: `Give a normalised number such as ${example}.`,
+    description: `Enter a normalised number such as ${example}.`,
   });
 
 const userName = Type.String({
   pattern: '^[A-Za-z0-9._-]{1,64}$',
-  description: 'Give a user name of letters, digits, ".", "_" and "-".',
+  description: 'Enter a user name using letters, digits, ".", "_" and "-".',
 });
 
 /** A carrier may take the number for it. */
 const trunkUser = Type.String({
   pattern: '^\\+?[A-Za-z0-9._-]{1,64}$',
   description:
-    'Give the user name that the carrier has given, of letters, digits, ".", "_" and "-"; a "+" may begin it.',
+    'Enter the user name assigned by the carrier, using letters, digits, ".", "_" and "-"; it may start with "+".',
 });
 
 const listOf = (what: string) =>
   Type.Array(id(`the ${what}`), {
     default: [],
     maxItems: 200,
-    description: `List ids of ${what}s, at most 200.`,
+    description: `List at most 200 ${what} IDs.`,
   });
 
 const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: 'Use "rtp" or "srtp".' });
@@ -52,12 +52,12 @@ const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: 'Use "rt
 export const SeatSchema = Type.Object(
   {
     id: id('the seat'),
-    extension: digits('the number of the phone inside the house', 7, '8001'),
+    extension: digits('the extension', 7, '8001'),
     /** By which the phone registers. */
     user: userName,
     ha1: Type.Object(
-      { sha256: hex(64, 'the SHA-256'), md5: Type.Optional(hex(32, 'the MD5')) },
-      { ...strict, description: 'Give {"sha256": ..., "md5": ...}.' },
+      { sha256: hex(64, 'the SHA-256 hash'), md5: Type.Optional(hex(32, 'the MD5 hash')) },
+      { ...strict, description: 'Enter {"sha256": ..., "md5": ...}.' },
     ),
     media,
     departments: listOf('department'),
@@ -69,7 +69,7 @@ export const SeatSchema = Type.Object(
     dispatchNode: Type.Optional(
       Type.String({
         pattern: '^[a-z][a-z0-9]{0,7}$',
-        description: 'Give the id of a full node of the site.',
+        description: 'Enter the ID of a full node at this site.',
       }),
     ),
   },
@@ -78,16 +78,17 @@ export const SeatSchema = Type.Object(
 
 export const CallTakerSchema = Type.Object(
   {
-    id: digits('what the call-taker dials to log in', 16, '1001'),
+    id: digits("the agent's login number", 16, '1001'),
     name: Type.String({
       minLength: 1,
       maxLength: 64,
-      description: 'Give a name of at most 64 characters.',
+      description: 'Enter a name of at most 64 characters.',
     }),
     pinHash: Type.String({
       pattern:
         '^scrypt\\$[1-9]\\d{0,6}\\$[1-9]\\d?\\$[1-9]\\d?\\$[A-Za-z0-9+/]{16,88}={0,2}\\$[A-Za-z0-9+/]{43}=$',
-      description: 'Give scrypt$N$r$p$salt$hash, salt and 32 bytes of hash in base64; never the PIN itself.',
+      description:
+        'Enter scrypt$N$r$p$salt$hash with the salt and the 32-byte hash in base64, never the PIN itself.',
     }),
     departments: listOf('department'),
     skills: listOf('skill'),
@@ -97,7 +98,7 @@ export const CallTakerSchema = Type.Object(
       Type.String({
         // As the house may write it in its directory, such as "li.wei@hospital.example".
         pattern: '^\\S(.{0,126}\\S)?$',
-        description: 'Give the name of an account of the panel, or leave it out.',
+        description: 'Enter the username of a panel account, or leave it empty.',
       }),
     ),
   },
@@ -108,7 +109,7 @@ const featureCode = (defaultCode: string) =>
   Type.String({
     pattern: '^[*#]\\d{1,6}$',
     default: defaultCode,
-    description: 'Give "*" or "#" and 1 to 6 digits, such as *11.',
+    description: 'Enter "*" or "#" followed by 1 to 6 digits, such as *11.',
   });
 
 const FeatureCodesSchema = Type.Object(
@@ -124,10 +125,10 @@ const FeatureCodesSchema = Type.Object(
 );
 
 const reasons = (what: string) =>
-  Type.Array(Type.Object({ code: digits(`what is dialled for ${what}`, 16, '1'), names }, strict), {
+  Type.Array(Type.Object({ code: digits(`the code for ${what}`, 16, '1'), names }, strict), {
     default: [],
     maxItems: 100,
-    description: 'List at most 100, each with its code and its names.',
+    description: 'List at most 100 entries, each with a code and names.',
   });
 
 export const QueueSchema = Type.Object(
@@ -164,7 +165,7 @@ export const TrunkSchema = Type.Object(
     kind: Type.Enum(['static', 'registering'], { description: 'Use "static" or "registering".' }),
     host: Type.String({
       pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$',
-      description: "Give the carrier's address or host name.",
+      description: "Enter the carrier's IP address or host name.",
     }),
     port: port(TELEPHONY_DEFAULTS.trunk.port),
     transport: Type.Enum(['udp', 'tcp', 'tls'], {
@@ -176,9 +177,9 @@ export const TrunkSchema = Type.Object(
       Type.String({
         pattern:
           '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}(/(8|9|[12]\\d|3[0-2]))?$',
-        description: 'Give an address or a network of at most 2^24 addresses, such as 203.0.113.0/28.',
+        description: 'Enter an address, or a network of at most 2^24 addresses such as 203.0.113.0/28.',
       }),
-      { minItems: 1, maxItems: 64, description: 'List where calls of the carrier come from, at least one.' },
+      { minItems: 1, maxItems: 64, description: 'List at least one source address of the carrier.' },
     ),
     user: Type.Optional(trunkUser),
     passwordFile: Type.Optional(path()),
@@ -199,7 +200,7 @@ export const TrunkSchema = Type.Object(
     media,
     /** How its calls come to the DR site after a promotion (continuity rule 24). */
     drWay: Type.Enum(['registers', 'overflow', 'manual'], {
-      description: 'Use "registers", "overflow" (the carrier does it) or "manual".',
+      description: 'Use "registers", "overflow" (the carrier reroutes calls) or "manual".',
     }),
   },
   strict,
@@ -214,7 +215,10 @@ const EmergencyOutsideSchema = Type.Object(
     }),
     number: number('120'),
   },
-  { ...strict, description: 'Say where emergencies go that nobody here answers: {"trunkIds", "number"}.' },
+  {
+    ...strict,
+    description: 'Specify the external fallback for unanswered emergency calls: {"trunkIds", "number"}.',
+  },
 );
 
 const PinRulesSchema = Type.Object(
@@ -235,7 +239,7 @@ const PromptsSchema = Type.Object(
       maxItems: 2,
       uniqueItems: true,
       default: [...TELEPHONY_DEFAULTS.languageOrder],
-      description: 'List "zh" and "en" in the order of the announcements, or one of them.',
+      description: 'List "zh", "en" or both, in announcement order.',
     }),
   },
   { ...strict, default: {} },
@@ -246,28 +250,29 @@ export const TelephonyDocumentSchema = Type.Object(
     version,
     realm: Type.String({
       pattern: '^[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}$',
-      description: 'Give the realm of the phones, such as ward.example; every ha1 is made with it.',
+      description: 'Enter the SIP realm of the phones, such as ward.example; every ha1 depends on it.',
     }),
     sharedSecret: Type.String({
       pattern: '^[0-9a-f]{64}$',
-      description: 'Give 64 digits 0-9 and a-f that nobody knows, such as "openssl rand -hex 32" prints.',
+      description:
+        'Enter a secret of 64 lower-case hex digits, such as the output of "openssl rand -hex 32".',
     }),
     digestAlgorithms: Type.Array(Type.Enum(['SHA-256', 'MD5'], { description: 'Use "SHA-256" or "MD5".' }), {
       minItems: 1,
       maxItems: 2,
       uniqueItems: true,
       default: [...TELEPHONY_DEFAULTS.digestAlgorithms],
-      description: 'List "MD5", "SHA-256", or both in the order in which phones are offered them.',
+      description: 'List "MD5", "SHA-256" or both, in the order in which they are offered to phones.',
     }),
     seats: Type.Array(SeatSchema, {
       minItems: 1,
       maxItems: 2000,
-      description: 'List the seats, at least one.',
+      description: 'List at least one seat.',
     }),
     callTakers: Type.Array(CallTakerSchema, {
       default: [],
       maxItems: 5000,
-      description: 'List at most 5000 call-takers.',
+      description: 'List at most 5000 agents.',
     }),
     featureCodes: FeatureCodesSchema,
     notReadyReasons: reasons('the reason'),
@@ -275,13 +280,13 @@ export const TelephonyDocumentSchema = Type.Object(
     queues: Type.Array(QueueSchema, {
       default: [],
       maxItems: 200,
-      description: 'List queues that differ from the defaults, one for a department.',
+      description: 'List the queues that override the defaults, at most one per department.',
     }),
     dispatch: DispatchSchema,
     trunks: Type.Array(TrunkSchema, {
       minItems: 1,
       maxItems: 64,
-      description: 'List the trunks, at least one.',
+      description: 'List at least one trunk.',
     }),
     emergencyOutside: EmergencyOutsideSchema,
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),

@@ -81,8 +81,8 @@ export function findPinHashProblem(text: string): string | undefined {
   const { N } = cost;
   const isPower = Number.isInteger(Math.log2(N));
   if (!isPower || N < N_RANGE.min || N > N_RANGE.max)
-    return `N is ${String(N)}, no power of two from ${String(N_RANGE.min)} to ${String(N_RANGE.max)}`;
-  if (memoryOf(cost) > BYTES_MAX) return 'N and r ask for more than 256 MiB of memory';
+    return `N is ${String(N)}, which is not a power of two from ${String(N_RANGE.min)} to ${String(N_RANGE.max)}`;
+  if (memoryOf(cost) > BYTES_MAX) return 'N and r require more than 256 MiB of memory';
   return undefined;
 }
 

@@ -55,7 +55,7 @@ function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
   return {
     ...COMMON,
     name: 'rqlited',
-    description: 'durable state, by Raft over all voters',
+    description: 'durable state, replicated by Raft',
     command: [node.paths.rqlited, ...rqlitedArguments(site, node)],
     user: 'rqlite',
     group: 'rqlite',
@@ -148,7 +148,7 @@ function planKeepalived(site: Site, node: NodeDocument): ServiceSpec {
   return {
     ...COMMON,
     name: 'keepalived',
-    description: 'moves the service addresses',
+    description: 'VRRP failover of the service addresses',
     command: [
       '/usr/sbin/keepalived',
       '--dont-fork',
@@ -188,7 +188,7 @@ function planNodeService(node: NodeDocument, hasPartner: boolean): ServiceSpec {
   return {
     ...COMMON,
     name: 'node',
-    description: 'node service: ownership of the service addresses, health',
+    description: 'node service: address ownership and health',
     command: ourCommand(node, 'node'),
     prepare: [
       ...giveTo(NODE_USER, liveStateFiles(node).passwordOfNode),
@@ -240,7 +240,7 @@ function planAdmin(site: Site, node: NodeDocument): ServiceSpec {
   return {
     ...COMMON,
     name: 'admin',
-    description: 'panel of the node',
+    description: 'admin panel',
     // What is done at night is done in the hospital's.
     environment: { TZ: site.timeZone },
     command: ourCommand(node, 'admin'),

@@ -43,7 +43,7 @@ export function planSipEngine(site: Site, node: NodeDocument): ServiceSpec {
   return {
     ...COMMON,
     name: 'sip-engine',
-    description: 'SIP with phones and trunks',
+    description: 'SIP engine for phones and trunks',
     command: [...ourProgram(node, 'sip-engine'), '--config', files.configuration],
     prepare: [
       ...giveTo(ENGINE_USER, files.users, files.nonceKey, files.ticketKeys, files.proxyKey, ...liveState),

@@ -17,7 +17,7 @@ export function checkTwice(
     const before = first.get(value);
     first.set(value, before ?? index);
     if (before === undefined) return [];
-    const problem = `"${value}" is that of ${list}[${String(before)}] already`;
+    const problem = `"${value}" is already used by ${list}[${String(before)}]`;
     return [{ path: `${list}[${String(index)}].${field}`, problem, fix }];
   });
 }

@@ -33,7 +33,7 @@ function at(root: unknown, parts: readonly string[]): unknown {
 /** A field's `description` in the schema is the fix that is shown. */
 function fixFor(schema: TSchema, schemaPath: string): string {
   const description = at(schema, [...schemaPath.split('/').slice(1), 'description']);
-  return typeof description === 'string' ? description : 'Correct it as docs/installation.md says.';
+  return typeof description === 'string' ? description : 'Correct it as described in docs/installation.md.';
 }
 
 /** Number of single-character changes between two words (Levenshtein), for "did you mean". */
@@ -86,7 +86,7 @@ function unionProblems(schema: TSchema, document: unknown, error: SchemaError): 
   );
   const path = fieldPath(error.instancePath);
   return meant === undefined
-    ? [{ path, problem: 'has none of the possible forms', fix: fixFor(schema, error.schemaPath) }]
+    ? [{ path, problem: 'does not match any allowed form', fix: fixFor(schema, error.schemaPath) }]
     : checkAgainstSchema(meant, value).problems.map((one) => ({ ...one, path: `${path}.${one.path}` }));
 }
 

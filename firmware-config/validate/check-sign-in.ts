@@ -13,13 +13,13 @@ function checkGroups(groups: readonly SignInGroup[], path: string): Problem[] {
       problems.push({
         path: `${here}.roles`,
         problem: `no account may have both ${separated.join(' and ')}`,
-        fix: 'Give them to different groups, which have no member in common.',
+        fix: 'Assign the roles to different groups that have no members in common.',
       });
     if (known.has(group.toLowerCase()))
       problems.push({
         path: `${here}.group`,
-        problem: `"${group}" stands twice`,
-        fix: 'List all roles of a group at one place.',
+        problem: `"${group}" is listed twice`,
+        fix: 'List all roles of a group in one entry.',
       });
     known.add(group.toLowerCase());
     return problems;

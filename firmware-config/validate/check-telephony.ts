@@ -19,7 +19,7 @@ export interface TelephonyContext {
 
 const at = (list: string, index: number, field: string): string => `${list}[${String(index)}].${field}`;
 
-const OWN_NAME = 'Give each its own.';
+const OWN_NAME = 'Use a unique value for each entry.';
 
 function checkUnique({ seats, callTakers, trunks, queues, ...more }: Telephony): Problem[] {
   const twice = <T>(list: string, field: keyof T & string, all: readonly T[], fix = OWN_NAME): Problem[] =>
@@ -32,10 +32,10 @@ function checkUnique({ seats, callTakers, trunks, queues, ...more }: Telephony):
   return [
     ...twice('seats', 'id', seats),
     ...twice('seats', 'extension', seats),
-    ...twice('seats', 'user', seats, 'Give each phone a user of its own: the user says which seat it is.'),
+    ...twice('seats', 'user', seats, 'Assign a unique user name to each phone; it identifies the seat.'),
     ...twice('callTakers', 'id', callTakers),
     ...twice('callTakers', 'account', callTakers),
-    ...twice('queues', 'departmentId', queues, 'Remove one of the two.'),
+    ...twice('queues', 'departmentId', queues, 'Remove one of the duplicates.'),
     ...twice('trunks', 'id', trunks),
     ...twice('notReadyReasons', 'code', more.notReadyReasons),
     ...twice('dispositions', 'code', more.dispositions),
@@ -52,7 +52,7 @@ function checkFeatureCodes({ featureCodes }: Telephony): Problem[] {
     const first = known.get(code);
     known.set(code, first ?? kind);
     if (first === undefined) return [];
-    const problem = `${code} is the code of "${first}" already`;
+    const problem = `${code} is already the code for "${first}"`;
     return [{ path: `featureCodes.${kind}`, problem, fix: OWN_NAME }];
   });
 }
@@ -109,15 +109,15 @@ function checkReferences(telephony: Telephony, { routing, site }: TelephonyConte
       'department',
       departmentReferences(telephony),
       idsOf(routing.departments),
-      'Add it to the routing document or name another.',
+      'Add it to the routing config or choose another.',
     ),
     ...missing(
       'trunk',
       trunkReferences(telephony, routing),
       idsOf(telephony.trunks),
-      'Add it to "trunks" or name another.',
+      'Add it to "trunks" or choose another.',
     ),
-    ...missing('full node', dispatching, nodes, `Name one of ${nodes.join(', ')}, or leave it out.`),
+    ...missing('full node', dispatching, nodes, `Choose one of ${nodes.join(', ')}, or leave it empty.`),
   ];
 }
 
@@ -128,8 +128,10 @@ function checkCircles({ queues, trunks }: Telephony): Problem[] {
   const circular = (list: string, field: string, ids: readonly string[], next: typeof overflows): Problem[] =>
     ids.flatMap((id, index) => {
       if (!isOnCircle(id, next)) return [];
-      const problem = 'leads back to where it begins';
-      return [{ path: at(list, index, field), problem, fix: `Let one on the way have no "${field}".` }];
+      const problem = 'forms a loop';
+      return [
+        { path: at(list, index, field), problem, fix: `Remove "${field}" from one entry in the loop.` },
+      ];
     });
   return [
     ...circular('queues', 'overflowTo', [...overflows.keys()], overflows),
@@ -144,7 +146,7 @@ function checkHashes({ seats, digestAlgorithms }: Telephony): Problem[] {
   const needed = digestAlgorithms.map((algorithm) => HASH_OF[algorithm]);
   return seats.flatMap(({ ha1 }, index) => {
     if (needed.some((name) => ha1[name] !== undefined)) return [];
-    const problem = `phones are offered ${digestAlgorithms.join(' and ')}, and there is no "${needed.join('" or "')}"`;
+    const problem = `phones are offered ${digestAlgorithms.join(' and ')}, but there is no "${needed.join('" or "')}"`;
     const fix = `Add it, or change "digestAlgorithms".`;
     return [{ path: at('seats', index, 'ha1'), problem, fix }];
   });
@@ -157,20 +159,20 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
   return seats.flatMap(({ extension }, index) => {
     const path = at('seats', index, 'extension');
     const rule = dialled.get(extension);
-    const short = `Give at most ${String(shortDigitsMax)} digits, or raise numberPlan.shortDigitsMax.`;
+    const short = `Enter at most ${String(shortDigitsMax)} digits, or raise numberPlan.shortDigitsMax.`;
     return [
       ...(rule === undefined
         ? []
         : [
             {
               path,
-              problem: `${extension} is the number of the rule "${rule}"`,
-              fix: 'Give another number.',
+              problem: `${extension} is already used by the rule "${rule}"`,
+              fix: 'Enter a different number.',
             },
           ]),
       ...(extension.length <= shortDigitsMax
         ? []
-        : [{ path, problem: 'it is too long for a number of the house', fix: short }]),
+        : [{ path, problem: 'is too long for an internal number', fix: short }]),
     ];
   });
 }
@@ -182,8 +184,8 @@ function checkEmergencies({ seats }: Telephony, { numbers }: Routing): Problem[]
       ({ takesEmergencies, departments }) => takesEmergencies && departments.includes(departmentId),
     );
     if (!isEmergency || isTaken) return [];
-    const problem = `no seat takes emergencies of "${departmentId}", where the number "${id}" leads`;
-    const fix = `Give a seat "takesEmergencies": true and "${departmentId}" among its departments.`;
+    const problem = `no seat takes emergency calls for "${departmentId}", the destination of the number "${id}"`;
+    const fix = `Set "takesEmergencies": true on a seat and add "${departmentId}" to its departments.`;
     return [{ path: 'seats', problem, fix }];
   });
 }
@@ -195,8 +197,8 @@ function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
       ? [
           {
             path: at('trunks', index, field),
-            problem: 'a trunk that registers needs it',
-            fix: 'Give it, or write "kind": "static".',
+            problem: 'is required for a trunk that registers',
+            fix: 'Add it, or set "kind": "static".',
           },
         ]
       : [],
@@ -206,7 +208,7 @@ function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
 function checkPinHashes({ callTakers }: Telephony): Problem[] {
   return callTakers.flatMap(({ pinHash }, index) => {
     const problem = findPinHashProblem(pinHash);
-    const fix = 'Make it again with N 16384, r 8, p 1.';
+    const fix = 'Regenerate the hash with N=16384, r=8, p=1.';
     return problem === undefined ? [] : [{ path: at('callTakers', index, 'pinHash'), problem, fix }];
   });
 }
@@ -216,7 +218,7 @@ function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
   const notBelow = (path: string, value: number | undefined, name: string, least: number): Problem[] =>
     value === undefined || value >= least
       ? []
-      : [{ path, problem: `is less than ${name}`, fix: `Give ${String(least)} or more.` }];
+      : [{ path, problem: `is less than ${name}`, fix: `Enter ${String(least)} or more.` }];
   return [
     ...notBelow(
       'dispatch.emergencyOutsideAfterMs',

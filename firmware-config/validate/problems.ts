@@ -12,7 +12,7 @@ export interface Problem {
 
 /** One line: where, what, and what to do. */
 export function describeProblem({ path, problem, fix }: Problem): string {
-  return `${path === '' ? '(the document)' : path}: ${problem}. ${fix}`;
+  return `${path === '' ? '(top level)' : path}: ${problem}. ${fix}`;
 }
 
 /** The documents that a node is told by. */

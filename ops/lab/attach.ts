@@ -110,7 +110,7 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
     filter: renderFilter([...own, ...addressesOf(false)]),
     sentences: [
       `a macvlan on ${options.interface} in the box's hub; nothing else of this host is changed`,
-      `it answers ARP for ${own.join(' and ')} and lets nothing but the service addresses through`,
+      `it answers ARP for ${own.join(' and ')} and forwards traffic for the service addresses only`,
       ...phoneSentences(plan, site, options, own),
     ],
   };
@@ -143,7 +143,11 @@ export async function checkAttach(options: AttachOptions, plan: BoxPlan, clock: 
   const taken = [plan.hub, ...plan.farPlaces].find((place) => lan && overlap(lan, parseSubnet(place.subnet)));
   if (taken !== undefined) {
     const problem = `${address ?? ''} overlaps ${taken.subnet} of the box`;
-    throw badArgument('--attach-address', problem, `Give a free address of the LAN of ${options.interface}.`);
+    throw badArgument(
+      '--attach-address',
+      problem,
+      `Specify a free address on the LAN of ${options.interface}.`,
+    );
   }
 }
 

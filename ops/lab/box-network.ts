@@ -140,14 +140,12 @@ export class BoxNetwork {
     this.#children.push(child);
     const name = command.slice(0, 4).join(' ');
     child.on('error', (error) => {
-      this.#options.say(
-        `the network of the box has lost a part that cannot be started: ${name}: ${error.message}`,
-      );
+      this.#options.say(`cannot start a network helper of the box: ${name}: ${error.message}`);
     });
     child.on('exit', (code, signal) => {
       if (!this.#children.includes(child)) return;
       this.#options.say(
-        `the network of the box has lost a part: ${name} ended with ${String(signal ?? code)}`,
+        `a network helper of the box has exited: ${name} ended with ${String(signal ?? code)}`,
       );
     });
     return child;

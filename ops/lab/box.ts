@@ -421,7 +421,7 @@ export class Box {
       },
       onUnexpectedEnd: (machine) => {
         say(
-          `node ${machine}: its supervisor ended by itself; see ${this.stateFolder}/${machine}/log/supervisor.log`,
+          `node ${machine}: its supervisor exited unexpectedly; see ${this.stateFolder}/${machine}/log/supervisor.log`,
         );
       },
     });
@@ -437,7 +437,7 @@ export function describeReport(machine: string, report: ServiceReport): string |
     case 'crashed':
       return `node ${machine}: ${service} ended and is being restarted: ${detail}`;
     case 'gaveUp':
-      return `node ${machine}: ${service} does not stay up and is given up: ${detail}`;
+      return `node ${machine}: ${service} keeps failing and will not be restarted: ${detail}`;
     case 'overdue':
       return `node ${machine}: ${service} has not become ready: ${detail}`;
     case 'cannotPrepare':

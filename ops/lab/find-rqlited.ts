@@ -28,7 +28,7 @@ export function parseRqlitedMajor(text: string): number | undefined {
  * @throws LAB_BAD_ARGUMENT when it is no rqlited that can be run
  */
 export async function readRqlitedMajor(path: string, clock: Clock): Promise<number> {
-  const fix = 'Let the environment variable name a program such as the rqlited of a release, or unset it.';
+  const fix = 'Set the environment variable to the path of an rqlited executable, or unset it.';
   try {
     accessSync(path, constants.X_OK);
     const major = parseRqlitedMajor(await run([path, '-version'], { clock }));
@@ -36,5 +36,9 @@ export async function readRqlitedMajor(path: string, clock: Clock): Promise<numb
   } catch (error) {
     throw opsErrors.LAB_BAD_ARGUMENT({ argument: 'RQLITED', problem: `${path} cannot be run`, fix }, error);
   }
-  throw opsErrors.LAB_BAD_ARGUMENT({ argument: 'RQLITED', problem: `${path} is no rqlited`, fix });
+  throw opsErrors.LAB_BAD_ARGUMENT({
+    argument: 'RQLITED',
+    problem: `${path} is not an rqlited executable`,
+    fix,
+  });
 }

@@ -42,7 +42,7 @@ export function decideLeftover(trace: BoxTrace): Verdict {
   if (trace.processCount > 0) return { isLeftover: false, reason: 'something still runs in it' };
   if (trace.folderAgeMs !== undefined && trace.folderAgeMs < UNKNOWN_AGE_MS_MIN)
     return { isLeftover: false, reason: 'it may be starting' };
-  return { isLeftover: true, reason: 'nobody owns it and nothing runs in it' };
+  return { isLeftover: true, reason: 'it has no owner and no running processes' };
 }
 
 /** @returns the namespaces of each box by its id. Pure. @param listed output of `ip netns list` */

@@ -82,9 +82,9 @@ function codingOf(format: Buffer): number {
   const [coding, channels, bits] = [format.readUInt16LE(0), format.readUInt16LE(2), format.readUInt16LE(14)];
   const rate = format.readUInt32LE(4);
   if (!(coding === PCM && bits === 16) && !(coding === A_LAW && bits === 8))
-    throw refuse(`it is coded with ${String(bits)} bits of kind ${String(coding)}`, CONVERT);
+    throw refuse(`it has ${String(bits)}-bit samples in format ${String(coding)}`, CONVERT);
   if (channels !== 1) throw refuse(`it has ${String(channels)} channels`, CONVERT);
-  if (rate !== WAV_RATE) throw refuse(`it has ${String(rate)} samples a second`, CONVERT);
+  if (rate !== WAV_RATE) throw refuse(`its sample rate is ${String(rate)} Hz`, CONVERT);
   return coding;
 }
 
@@ -93,17 +93,17 @@ function codingOf(format: Buffer): number {
  * @throws PROMPT_BAD_WAV for what callers would hear nothing of, or only noise
  */
 export function readWav(file: Buffer): Int16Array {
-  if (!isWav(file)) throw refuse('it is no WAV file', CONVERT);
+  if (!isWav(file)) throw refuse('it is not a WAV file', CONVERT);
   const { format, data } = readChunks(file);
-  if (format === undefined || format.length < 16) throw refuse('it does not say how it is coded', CONVERT);
+  if (format === undefined || format.length < 16) throw refuse('it has no format chunk', CONVERT);
   const samples = samplesOf(data, codingOf(format));
   const seconds = samples.length / WAV_RATE;
   if (seconds === 0 || seconds > SECONDS_MAX)
     throw refuse(
       `it lasts ${seconds.toFixed(1)} s`,
-      `Give a recording of at most ${String(SECONDS_MAX)} s that is not empty.`,
+      `Use a non-empty recording of at most ${String(SECONDS_MAX)} s.`,
     );
   if (isSilent(samples))
-    throw refuse('it is silent', 'Look at the microphone or the track, and record it again.');
+    throw refuse('it is silent', 'Check the microphone or the audio track, and record it again.');
   return samples;
 }

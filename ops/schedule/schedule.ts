@@ -25,7 +25,10 @@ function startTask(task: Task, log: Log): { stop(): unknown } {
     try {
       if (task.isOurs()) await task.run();
     } catch (error) {
-      log.warn({ err: error, task: task.name }, 'a task has failed; it is tried again at its next time');
+      log.warn(
+        { err: error, task: task.name },
+        'a scheduled task failed; it will run again at its next scheduled time',
+      );
     }
   };
   return schedule(task.expression, run, {

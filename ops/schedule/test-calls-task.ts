@@ -35,7 +35,7 @@ export function testCallsTask({ ask, isOurs, wallMs, log }: TestCallsTaskOptions
         try {
           await ask('runTestCall', { number, trunk: trunkId });
         } catch (error) {
-          log.warn({ err: error, number, trunkId }, 'a test call was not made');
+          log.warn({ err: error, number, trunkId }, 'could not place a test call');
         }
       }
     },

@@ -136,10 +136,7 @@ export async function runBuild({ run, folder, plan, logPath, show }) {
   });
   if (code !== 0) {
     show(output);
-    throw new SetupProblem(
-      'The sources do not compile: correct what the compiler names above and start again.',
-      1,
-    );
+    throw new SetupProblem('The sources do not compile: fix the compiler errors above and start again.', 1);
   }
   fs.writeFileSync(join(folder, STAMP), plan.stamp);
 }

@@ -92,7 +92,7 @@ export function explainAptFailure(output, missing, logPath) {
     return `The disk filled up while Debian packages were installed: free some space and start again (log: ${logPath}).`;
   }
   if (/dpkg was interrupted/.test(output)) {
-    return `An earlier installation on this machine was cut short: run "dpkg --configure -a" and start again (log: ${logPath}).`;
+    return `An earlier installation on this machine was interrupted: run "dpkg --configure -a" and start again (log: ${logPath}).`;
   }
   if (/Could not get lock|Unable to acquire the dpkg frontend lock/.test(output)) {
     return `Another program is installing packages on this machine: wait until it has ended and start again (log: ${logPath}).`;
@@ -106,7 +106,7 @@ export function explainAptFailure(output, missing, logPath) {
   if (/Packages need to be removed but remove is disabled/.test(output)) {
     return `Installing ${names} would remove other packages of this machine, which Wardline does not do: install them by hand or use another machine (log: ${logPath}).`;
   }
-  return `apt-get could not install ${names}: put right what the end of its log says and start again (log: ${logPath}).`;
+  return `apt-get could not install ${names}: fix the error at the end of its log and start again (log: ${logPath}).`;
 }
 
 // explainAptFailure reads English.

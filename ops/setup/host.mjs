@@ -35,24 +35,24 @@ const CAP_SYS_ADMIN = 21n;
  */
 export function findHostProblem(facts, command) {
   if (facts.platform !== 'linux' || !facts.hasApt) {
-    return 'Wardline runs on Debian 12 and systems made from it, and this one has no apt-get: use a Debian 12 machine.';
+    return 'Wardline requires Debian 12 or a derivative, and this system has no apt-get: use a Debian 12 machine.';
   }
   const [major = 0, minor = 0] = facts.nodeVersion.split('.').map(Number);
   if (major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity)) {
-    return `Wardline needs Node 22.12 or later, or 20.19 or a later 20, and this is Node ${facts.nodeVersion}: install such a Node and start again.`;
+    return `Wardline needs Node 22.12 or later (or 20.x from 20.19), and this is Node ${facts.nodeVersion}: install a supported version and start again.`;
   }
   if (facts.uid !== 0) {
-    return 'Only root may install packages and make network namespaces: run the same command as root, for instance with sudo.';
+    return 'Only root may install packages and create network namespaces: run the same command as root, for instance with sudo.';
   }
   const mayMakeNamespaces = [CAP_NET_ADMIN, CAP_SYS_ADMIN].every(
     (bit) => ((facts.capabilities >> bit) & 1n) === 1n,
   );
   // "npm test -- unit" is useful without; its system tests say themselves why they cannot run.
   if (command.startsBox && command.name !== 'test' && !mayMakeNamespaces) {
-    return 'This root may not make network namespaces, as in a container without privileges: start the container with --privileged, or use a machine of its own.';
+    return 'Root cannot create network namespaces here, as in an unprivileged container: start the container with --privileged, or use a dedicated machine.';
   }
   if (command.startsBox && command.name !== 'test' && facts.closedFolder !== undefined) {
-    return `The services of a box run as users of their own, and ${facts.closedFolder} is closed to them: clone into another folder such as /opt, or open it with "chmod o+x ${facts.closedFolder}".`;
+    return `The lab services run as separate users that cannot access ${facts.closedFolder}: clone into another folder such as /opt, or run "chmod o+x ${facts.closedFolder}".`;
   }
   return undefined;
 }

@@ -102,10 +102,10 @@ export function explainNpmFailure(output, missing, logPath) {
     return `The disk filled up while npm packages were installed: free some space and start again (log: ${logPath}).`;
   }
   if (/\bEUSAGE\b/.test(output)) {
-    return `package.json and package-lock.json do not fit together: run "npm install" and start again (log: ${logPath}).`;
+    return `package.json and package-lock.json are out of sync: run "npm install" and start again (log: ${logPath}).`;
   }
   if (/\bEINTEGRITY\b/.test(output)) {
-    return `An npm package is not the one that package-lock.json names: run "npm cache clean --force", or find out who changed it, and start again (log: ${logPath}).`;
+    return `An npm package does not match package-lock.json: run "npm cache clean --force", or find out who changed it, and start again (log: ${logPath}).`;
   }
   if (
     /\b(SELF_SIGNED_CERT_IN_CHAIN|DEPTH_ZERO_SELF_SIGNED_CERT|UNABLE_TO_\w*ISSUER_CERT\w*|UNABLE_TO_VERIFY_LEAF_SIGNATURE)\b/.test(
@@ -117,7 +117,7 @@ export function explainNpmFailure(output, missing, logPath) {
   if (NPM_NETWORK.test(output)) {
     return `npm packages are missing (${names}) and their source cannot be reached: connect this machine to a network or give npm an offline mirror, and start again (log: ${logPath}).`;
   }
-  return `npm could not install ${names}: put right what the end of its log says and start again (log: ${logPath}).`;
+  return `npm could not install ${names}: fix the error at the end of its log and start again (log: ${logPath}).`;
 }
 
 /**

@@ -76,7 +76,7 @@ export async function makePages({ run, folder, logPath }) {
   const { code } = await run(process.execPath, words, { logPath });
   if (code !== 0)
     throw new SetupProblem(
-      `The pages of the panel could not be made: correct what the end of its log names and start again (log: ${logPath}).`,
+      `The panel pages could not be built: fix the error at the end of the log and start again (log: ${logPath}).`,
     );
   compressAll(join(folder, OUTPUT, 'assets'));
   fs.writeFileSync(stampPath, stamp);

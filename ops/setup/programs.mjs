@@ -27,7 +27,7 @@ export async function makePrograms({ run, folder, built, logPath }) {
   const { code } = await run(process.execPath, words, { logPath });
   if (code !== 0)
     throw new SetupProblem(
-      `The programs of the nodes could not be bundled: correct what the end of its log names and start again (log: ${logPath}).`,
+      `The node programs could not be bundled: fix the error at the end of the log and start again (log: ${logPath}).`,
     );
   fs.writeFileSync(stampPath, stamp);
   return true;

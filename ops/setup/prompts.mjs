@@ -36,7 +36,7 @@ export async function makePrompts({ run, folder, logPath }) {
   const { code } = await run(process.execPath, [PROGRAM, join(folder, OUTPUT)], { logPath });
   if (code !== 0)
     throw new SetupProblem(
-      `The prompts could not be made: put right what the end of its log says and start again (log: ${logPath}).`,
+      `The prompts could not be generated: fix the error at the end of the log and start again (log: ${logPath}).`,
     );
   fs.writeFileSync(stampPath, stamp);
   return true;

@@ -39,7 +39,7 @@ export class SetupLock {
     if (await tryLock(run, PATIENCE_SECONDS)) return;
     this.release();
     throw new SetupProblem(
-      'Another set-up of Wardline on this machine does not end: end it and start again.',
+      'Another Wardline set-up on this machine has not finished: stop it and start again.',
     );
   }
 

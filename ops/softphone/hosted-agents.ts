@@ -82,7 +82,7 @@ export class HostedAgents {
 
   /** @returns what ua-commands.ts says @throws why it cannot be done */
   async obey(order: UaOrder): Promise<unknown> {
-    if (!Object.hasOwn(this.#handlers, order.do)) throw new Error(`there is no order "${order.do}"`);
+    if (!Object.hasOwn(this.#handlers, order.do)) throw new Error(`unknown command "${order.do}"`);
     const handle = this.#handlers[order.do] as (order: UaOrder) => unknown;
     return await handle(order);
   }
@@ -150,7 +150,7 @@ function agentOptions({ agent: name, user = name, password, ...order }: AgentOrd
 }
 
 function inviteOf({ id, invite }: UaCall): object {
-  if (invite === undefined) throw new Error(`the call "${id}" has not come in`);
+  if (invite === undefined) throw new Error(`the call "${id}" is not an incoming call`);
   return { ...invite, headers: Object.fromEntries(invite.headers) };
 }
 

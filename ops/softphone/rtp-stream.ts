@@ -187,7 +187,7 @@ export class RtpStream {
   /** A key of 100 ms, as a tone when the other side knows of no keys. @throws when it is none, or nobody is there */
   press(key: string): void {
     const remote = this.#remote;
-    if (remote === undefined) throw new Error('there is no other side');
+    if (remote === undefined) throw new Error('the remote RTP address is not set');
     const { keyType: type } = remote;
     const [stamp, ssrc] = [this.#timestamp, this.#ssrc];
     this.#keyPackets.push(

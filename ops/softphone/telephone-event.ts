@@ -15,7 +15,7 @@ const STEPS = 8;
  */
 export function keyPackets(key: string, payloadType: number, stamp: number, ssrc: number): Buffer[] {
   const event = key.length === 1 ? KEYS.indexOf(key.toUpperCase()) : -1;
-  if (event < 0) throw new Error(`there is no key "${key}"`);
+  if (event < 0) throw new Error(`invalid DTMF digit "${key}"`);
   return Array.from({ length: STEPS }, (_, step) => {
     const packet = Buffer.alloc(16);
     packet[0] = 0x80;

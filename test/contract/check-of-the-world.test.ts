@@ -149,7 +149,7 @@ spec('the check of the world on a real machine', { deadlineMs: 30_000 }, (it, be
     await inLan('ip', 'address', 'add', '10.77.0.12/32', 'dev', 'eth0');
     t.defer(() => inLan('ip', 'address', 'flush', 'dev', 'eth0').then(() => undefined));
     const [line = ''] = ofTheNetwork(await check(t));
-    assert.match(line, /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is answered by another machine/);
+    assert.match(line, /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by another machine/);
     await inLan('ip', 'address', 'add', '10.77.0.2/24', 'dev', 'eth0');
     assert.equal(ofTheNetwork(await check(t)), []);
   });

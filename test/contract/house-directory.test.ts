@@ -39,11 +39,11 @@ spec('a directory of people', { deadlineMs: 60_000 }, (it) => {
     const { settings } = await startSlapd(t);
     const { caFile, ...withoutCa } = settings;
     assert.ok(caFile);
-    await assertRejects(open(withoutCa).findPerson('li.na', 'right of li.na'), /cannot be asked/);
+    await assertRejects(open(withoutCa).findPerson('li.na', 'right of li.na'), /provider is unavailable/);
     const elsewhere = settings.servers.map((server) => server.replace('127.0.0.1', 'localhost'));
     await assertRejects(
       open({ ...settings, servers: elsewhere }).findPerson('li.na', 'right of li.na'),
-      /cannot be asked/,
+      /provider is unavailable/,
     );
   });
 
@@ -60,6 +60,6 @@ spec('a directory of people', { deadlineMs: 60_000 }, (it) => {
     const person = await directory.findPerson('li.na', 'right of li.na');
     assert.is(person?.name, 'li.na');
     await kill();
-    await assertRejects(directory.findPerson('li.na', 'right of li.na'), /cannot be asked/);
+    await assertRejects(directory.findPerson('li.na', 'right of li.na'), /provider is unavailable/);
   });
 });

@@ -35,7 +35,7 @@ spec('the sign-in page of the hospital', { deadlineMs: 60_000 }, (it) => {
     const signIn = open(settings);
     const [mine, other] = [await signIn.begin(PANEL_URL), await signIn.begin(PANEL_URL)];
     const answer = await visit(mine.url, ['pwd']);
-    const refused = /has proven nobody/;
+    const refused = /single sign-on failed/;
     for (const pending of [
       other.pending,
       { ...mine.pending, state: 'x' },
@@ -54,10 +54,10 @@ spec('the sign-in page of the hospital', { deadlineMs: 60_000 }, (it) => {
     const { settings } = await startOidcHouse(t);
     const { caFile, ...withoutCa } = settings;
     assert.ok(caFile);
-    await assertRejects(open(withoutCa).begin(PANEL_URL), /cannot be asked/);
+    await assertRejects(open(withoutCa).begin(PANEL_URL), /provider is unavailable/);
     await assertRejects(
       open({ ...settings, issuer: 'https://127.0.0.1:1' }).begin(PANEL_URL),
-      /cannot be asked/,
+      /provider is unavailable/,
     );
   });
 });

@@ -42,7 +42,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     await assertRejects(store.query(['SELECT * FROM nowhere'], 'none', 2000), /no such table/);
     await assertRejects(
       store.query(['SELEC 1'], 'none', 2000),
-      /refused the statement SELEC 1.* syntax error/,
+      /rejected the statement SELEC 1.* syntax error/,
     );
 
     const status = await store.raftStatus(2000);
@@ -86,7 +86,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     });
     await assertRejects(
       body.execute([['INSERT INTO x VALUES (1)']], 2000),
-      /whether a write was done is unknown/,
+      /the outcome of a write is unknown/,
     );
     const inResult = await startServer(t, (_request, response) => {
       response.setHeader('content-type', 'application/json');
@@ -112,8 +112,8 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
       const server = await startServer(t, (_request, response) => {
         response.end(text);
       });
-      await assertRejects(server.query(['SELECT 1'], 'none', 2000), /not one result per statement/);
-      await assertRejects(server.execute([['DELETE FROM x']], 2000), /not one result per statement/);
+      await assertRejects(server.query(['SELECT 1'], 'none', 2000), /not contain one result per statement/);
+      await assertRejects(server.execute([['DELETE FROM x']], 2000), /not contain one result per statement/);
       assert.is((await server.raftStatus(2000)).leaderId, '', text);
     }
   });

@@ -38,15 +38,15 @@ const EXPECTED: readonly RegExp[] = [
   /^rtpengine\.log: WARNING: .*(Failed to restore call ID .* could not retrieve|'DEL %b': READONLY)/,
   /^redis-(own|partner)\.log: .*(SYNC|MASTER|Connection with (master|replica)|overcommit)/,
   // The engine says when the partner does not acknowledge its records any more, and when it does again.
-  /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner does not hold the records in time)/,
+  /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner did not acknowledge replicated records in time)/,
   // The panel asks the panel of each node, and the one that died does not answer.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
   // Call control's link to its partner is cut, and comes back.
   /^calls\.log: .*"msg":"(node link is down|its seats are dispatched by)"/,
   // Two cores start a whole node: what is asked meanwhile is answered late, and asked again with the next beat.
   /"LIVE_STATE_AWAY".* within 500 ms/,
-  /"message":"Connection timeout".*"msg":"redis is away, not logged again"/,
-  /"msg":"redis answers nothing, connecting anew"/,
+  /"message":"Connection timeout".*"msg":"redis is unavailable; further failures are not logged"/,
+  /"msg":"redis is not responding; reconnecting"/,
 ];
 const TROUBLE = /\berror\b|\bERR\b|\bfail|panic|fatal|exception|"level":"(warn|error|fatal)"/i;
 
@@ -143,10 +143,13 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
     }
     const sentence = await waitFor(
       'rtpengine is given up',
-      () => said.find((text) => text.includes('given up')) ?? notYet(said),
+      () => said.find((text) => text.includes('will not be restarted')) ?? notYet(said),
       { deadlineMs: 30_000 },
     );
-    assert.match(sentence, /^node a: rtpengine does not stay up and is given up: .*the end of its log: .*\S/);
+    assert.match(
+      sentence,
+      /^node a: rtpengine keeps failing and will not be restarted: .*the end of its log: .*\S/,
+    );
     assert.match(sentence, /ort|bind|listen|ddress/);
     assert.not.match(sentence, /\n/);
     const { services } = await box.status('b');
@@ -169,7 +172,7 @@ spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
     });
     t.defer(() => broken.stop());
     await broken.start();
-    const givenUp = sentences.filter((sentence) => sentence.includes('given up'));
+    const givenUp = sentences.filter((sentence) => sentence.includes('will not be restarted'));
     assert.is(givenUp.length, 3);
     assert.match(givenUp[0] ?? '', /^node [abd]: rqlited .*\/nonexistent\/rqlited/);
     const { services } = await broken.status('a');

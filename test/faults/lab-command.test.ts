@@ -75,15 +75,15 @@ const inOffice = (...words: string[]): Promise<string> =>
 
 const REFUSED: readonly (readonly [words: readonly string[], said: RegExp])[] = [
   [['explode'], /^command: there is no command "explode"\. Use one of: status, kill/],
-  [['kill', 'z'], /^there is no node "z" in this box; it has a, b, d\. Name one of them\.\n$/],
+  [['kill', 'z'], /^there is no node "z" in this box; it has a, b, d\. Specify one of the listed nodes\.\n$/],
   [['kill'], /^NODE: it is missing\. Usage: /],
   [['partition', 'a', 'nobody'], /^there is no node "nobody" in this box; it has a, b, d, phones/],
-  [['partition', 'a', 'a'], /^B: "a" stands on both sides\. Name another node\./],
+  [['partition', 'a', 'a'], /^B: "a" is specified for both sides\. Name another node\./],
   [['freeze', 'a', '--service', 'x'], /^--service: node a has no service "x"\. Name one of: redis-own/],
   [['kill-service', 'a', 'x'], /^SERVICE: node a has no service "x"\. Name one of: /],
   [['wan', '--place', 'moon', '--cut'], /^--place: there is no WAN to "moon"\. Name one of: dr\./],
-  [['wan', '--loss', 'much'], /^--loss: "much" will not do\. Give percent from 0 to 100\./],
-  [['power-on', 'a'], /^node a is powered on already\./],
+  [['wan', '--loss', 'much'], /^--loss: "much" is not valid\. Specify percent from 0 to 100\./],
+  [['power-on', 'a'], /^node a is already powered on\./],
 ];
 
 spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
@@ -103,7 +103,7 @@ spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
     assert.match((await lab('status')).output, /several boxes are running: /);
     const again = await lab('start', '--box', first);
     assert.is(again.code, 1);
-    assert.match(again.output, new RegExp(`^box "${first}" is there already\\. Stop it with `));
+    assert.match(again.output, new RegExp(`^box "${first}" is already running\\. Stop it with `));
     two.child.kill('SIGTERM');
     assert.is((await two.ended()).code, 0);
     assert.is(await leftOf(second), '');
@@ -142,8 +142,8 @@ spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
     await untilStatus('rtpengine of b is back', first, /^ {2}rtpengine +up +up, 1 restart +up$/m);
     const frozen = lab('freeze', 'd', '--for', '3000', '--box', first);
     await untilStatus('d does not answer', first, /^ {2}power +on +on +no answer$/m);
-    assert.match((await frozen).output, /^node d stood still for 3000 ms/);
-    await does(/^redis-own of node d stood still/, 'freeze', 'd', '--service', 'redis-own', '--for', '50');
+    assert.match((await frozen).output, /^node d was suspended for 3000 ms/);
+    await does(/^redis-own of node d was suspended/, 'freeze', 'd', '--service', 'redis-own', '--for', '50');
 
     await does(/^node a has lost its power.*\nundo: .* power-on a/, 'kill', 'a');
     await untilStatus('b has both addresses', first, /^ {4}10\.77\.0\.11 +MASTER/m);

@@ -382,7 +382,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
   it('an order that cannot be obeyed is answered with the reason', async (t) => {
     const { agent, place } = await open(t, here);
     await assertRejects(here.order({ do: 'answer', call: 'none' }), /there is no call "none"/);
-    await assertRejects(here.order({ do: 'dance' } as never), /there is no order "dance"/);
+    await assertRejects(here.order({ do: 'dance' } as never), /unknown command "dance"/);
     await assertRejects(here.calls('nobody'), /there is no agent "nobody"/);
     await assertRejects(here.open({ agent, address: HOST, server: place }), /already/);
     const taken = { agent: 'second', address: HOST, port: place.port, server: place };

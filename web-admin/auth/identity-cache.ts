@@ -213,8 +213,7 @@ export class IdentityBook {
       this.#followedAtMs = clock.wallMs();
       this.#trouble.end();
     } catch (error) {
-      if (this.#trouble.isDue())
-        log.warn({ err: error }, 'accounts cannot be read, the last known ones count');
+      if (this.#trouble.isDue()) log.warn({ err: error }, 'cannot read accounts; using the cached ones');
     }
   }
 
@@ -237,7 +236,7 @@ export class IdentityBook {
     this.#written = text;
     this.#options.file.write(copy).catch((error: unknown) => {
       this.#written = '';
-      this.#options.log.warn({ err: error }, 'the copy of the accounts cannot be written');
+      this.#options.log.warn({ err: error }, 'cannot write the account cache');
     });
   }
 }

@@ -222,7 +222,7 @@ export class Identity {
     claims,
   }: Session): Promise<Begun<{ readonly key: string; readonly uri: string }>> {
     if (account.totpKey !== undefined || account.passkeys.length > 0)
-      throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the account has a second factor' });
+      throw panelErrors.PANEL_BAD_REQUEST({ problem: '2FA is already enrolled for this account' });
     const key = encodeBase32(this.options.rng.bytes(TOTP_KEY_BYTES));
     const uri = totpUri(key, account.name, `Wardline ${this.options.siteId}`);
     return this.#begin(claims, { key, uri }, { totpKey: key });
@@ -318,7 +318,7 @@ export class Identity {
   async hashNew(password: string, owner: Pick<AccountRecord, 'name' | 'displayName'>): Promise<string> {
     const { siteId, passwords } = this.options;
     if (await this.#strength.isGuessable(password, ['wardline', siteId, owner.name, owner.displayName]))
-      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is known, or easily guessed' });
+      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is too common or easy to guess' });
     return passwords.hash(password);
   }
 
@@ -337,7 +337,8 @@ export class Identity {
       throw panelErrors.PANEL_WRONG_PASSWORD();
     }
     this.#noteRight(subjects);
-    if (password === old) throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is the one that you have' });
+    if (password === old)
+      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is the same as the current password' });
     const passwordHash = await this.hashNew(password, account);
     const changed = await this.change(account, { passwordHash, isPasswordGiven: false }, account.accountId);
     this.audit(account.accountId, 'passwordChanged', account.name, 'done', {});

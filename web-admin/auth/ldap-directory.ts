@@ -57,7 +57,7 @@ export class LdapDirectory implements HouseDirectoryPort {
         this.#servers = [server, ...this.#servers.filter((one) => one !== server)];
         return person;
       } catch (error) {
-        log.warn({ err: error, server }, 'a server of the directory does not answer as it should');
+        log.warn({ err: error, server }, 'a directory server request failed');
       }
     }
     throw panelErrors.PANEL_DIRECTORY_AWAY();

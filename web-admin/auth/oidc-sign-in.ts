@@ -169,13 +169,13 @@ export class OidcSignIn implements HouseSignInPort {
   }
 
   #refuse(problem: string): Error {
-    this.#options.log.info({ problem }, 'somebody was not proven by the sign-in page of the house');
+    this.#options.log.info({ problem }, 'single sign-on did not authenticate the user');
     return panelErrors.PANEL_SIGN_IN_REFUSED();
   }
 
   #away(error: unknown): Error {
     const { log, settings } = this.#options;
-    log.warn({ err: error, issuer: settings.issuer }, 'the sign-in page of the house cannot be used');
+    log.warn({ err: error, issuer: settings.issuer }, 'the single sign-on provider is unavailable');
     return panelErrors.PANEL_DIRECTORY_AWAY();
   }
 }

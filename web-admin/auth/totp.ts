@@ -22,7 +22,7 @@ export function encodeBase32(bytes: Uint8Array): string {
 export function decodeBase32(text: string): Uint8Array {
   const bits = Array.from(text.toUpperCase(), (character) => {
     const value = BASE32.indexOf(character);
-    if (value < 0) throw new RangeError('a key of a one-time password has A to Z and 2 to 7 only');
+    if (value < 0) throw new RangeError('a TOTP secret may contain only A-Z and 2-7');
     return value.toString(2).padStart(5, '0');
   });
   return Uint8Array.from(bits.join('').match(/.{8}/g) ?? [], (byte) => Number.parseInt(byte, 2));

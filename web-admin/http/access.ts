@@ -54,11 +54,16 @@ export const SECURITY_SCHEMES = {
     type: 'apiKey',
     in: 'cookie',
     name: COOKIES.session,
-    description: 'Of somebody who is logged in.',
+    description: 'Session cookie of a logged-in user.',
   },
-  second: { type: 'apiKey', in: 'cookie', name: COOKIES.second, description: 'Of whose password was right.' },
-  key: { type: 'http', scheme: 'bearer', description: 'The key of a program.' },
-  peer: { type: 'http', scheme: 'bearer', description: 'Signed by the panel of another node.' },
+  second: {
+    type: 'apiKey',
+    in: 'cookie',
+    name: COOKIES.second,
+    description: 'Temporary cookie issued after the password check, until 2FA is completed.',
+  },
+  key: { type: 'http', scheme: 'bearer', description: 'API key.' },
+  peer: { type: 'http', scheme: 'bearer', description: "Token signed by another node's panel." },
 } as const;
 
 /** Each of them is enough. Pure. */

@@ -74,9 +74,9 @@ export function renderApiPage(nonce: string): string {
 <body>
 <main>
 <h1>Wardline API · 接口</h1>
-<p>Whoever changes something sends the header <code>x-wardline: 1</code>. Errors are
+<p>Requests that change state must send the header <code>x-wardline: 1</code>. Errors are
 <code>{"error": {"code", "message", "action", "retryable", "fields"}}</code>.
-The same for programs: <a href="/api/openapi.json">OpenAPI 3.1</a>.</p>
+Machine-readable version: <a href="/api/openapi.json">OpenAPI 3.1</a>.</p>
 ${routes.join('\n')}
 </main>
 </body>

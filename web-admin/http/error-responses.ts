@@ -69,7 +69,7 @@ function fixOf(error: FastifySchemaValidationError & { readonly parentSchema?: u
       ? (parentSchema.properties as Readonly<Record<string, unknown>>)
       : {};
   const schema = typeof missing === 'string' ? properties[missing] : parentSchema;
-  return descriptionIn(schema) ?? 'Correct it as the description of the interface says.';
+  return descriptionIn(schema) ?? 'Correct it as described in the API reference.';
 }
 
 function fieldsOf(validation: readonly FastifySchemaValidationError[]): Fields {

@@ -49,7 +49,9 @@ declare module 'fastify' {
 
 /** `guardRoutes` looks at it before anything else; here it is told to programs. */
 const changeHeaders = Type.Object({
-  'x-wardline': Type.Literal('1', { description: 'No other site can make a browser send it.' }),
+  'x-wardline': Type.Literal('1', {
+    description: 'CSRF protection: another site cannot make a browser send this header.',
+  }),
 });
 
 function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
@@ -110,7 +112,7 @@ export class RouteBook {
         readNumbers(request.query, endpoint.query);
         if (Buffer.isBuffer(request.body) && endpoint.consumes === undefined) {
           // To the validator each of its bytes is a field that is unknown.
-          done(panelErrors.PANEL_BAD_REQUEST({ problem: 'its body is no JSON' }));
+          done(panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not valid JSON' }));
           return;
         }
         done();
@@ -123,7 +125,8 @@ export class RouteBook {
           request,
           reply,
           get session(): Session {
-            if (request.session === undefined) throw new TypeError(`${key} asks who asks`);
+            if (request.session === undefined)
+              throw new TypeError(`${key} reads the session but does not require one`);
             return request.session;
           },
         }),

@@ -76,7 +76,7 @@ const PORTS_PER_CALL = 4;
  */
 function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
   const asked = (name: string, isUp: boolean): DaemonStatus =>
-    isUp ? { name, state: 'up', detail: 'answers' } : { name, state: 'down', detail: 'gives no answer' };
+    isUp ? { name, state: 'up', detail: 'responding' } : { name, state: 'down', detail: 'not responding' };
   return [
     ...(report.state === 'fresh' ? report.report.daemons.filter(({ name }) => name !== 'calls') : []),
     asked('calls', control !== null),

@@ -4,7 +4,9 @@ import { frozen } from '../http/endpoint.js';
 
 const ids = Type.Array(Type.String());
 const names = Type.Object({ zh: Type.String(), en: Type.String() });
-const revision = Type.String({ description: 'Whoever changes it says which one he has seen.' });
+const revision = Type.String({
+  description: 'Revision for optimistic locking; send it back with an update.',
+});
 const coded = Type.Array(Type.Object({ code: Type.String(), names }));
 
 export const DirectoryView = frozen(
@@ -13,7 +15,9 @@ export const DirectoryView = frozen(
       Type.Object({
         id: Type.String(),
         names,
-        isEmergency: Type.Optional(Type.Boolean({ description: 'Numbers for emergencies lead there.' })),
+        isEmergency: Type.Optional(
+          Type.Boolean({ description: 'The department is the destination of an emergency number.' }),
+        ),
       }),
     ),
     seats: Type.Array(
@@ -34,7 +38,7 @@ export const DirectoryView = frozen(
         skills: ids,
         language: Type.String(),
         revision,
-        account: Type.Optional(Type.String({ description: 'In the panel.' })),
+        account: Type.Optional(Type.String({ description: "Username of the agent's panel account." })),
       }),
     ),
     trunks: Type.Array(
@@ -48,7 +52,7 @@ export const DirectoryView = frozen(
         isEmergencyTrunk: Type.Boolean(),
         backupFor: Type.Optional(Type.String()),
         callerId: Type.String(),
-        drWay: Type.String({ description: 'How its calls come to the DR site after a promotion.' }),
+        drWay: Type.String({ description: "How the trunk's calls reach the DR site after a promotion." }),
       }),
     ),
     reasons: coded,
@@ -58,11 +62,11 @@ export const DirectoryView = frozen(
         Type.Object({
           departmentId: Type.String(),
           node: Type.String(),
-          isOfEmergencies: Type.Boolean({ description: 'Of emergencies alone.' }),
+          isOfEmergencies: Type.Boolean({ description: 'Only emergency calls are affected.' }),
         }),
         {
           description:
-            'Departments that one node alone serves: cut off, the other one has nobody for their callers.',
+            'Departments whose seats are all dispatched by one node; during a partition the other node has no agents for them.',
         },
       ),
     ),
@@ -76,7 +80,7 @@ export const DirectoryView = frozen(
           internationalPrefix: Type.String(),
           shortDigitsMax: Type.Integer(),
         },
-        { description: 'How numbers are written there.' },
+        { description: "The site's numbering plan." },
       ),
     ),
   }),

@@ -37,7 +37,7 @@ const UNAUTHORIZED = 401;
 
 function refusalOf(text: string, status: number): Error {
   // Of us, not of the person who asks here: it has not read our key yet.
-  if (status === UNAUTHORIZED) return new Error('it does not know the panel of this node yet');
+  if (status === UNAUTHORIZED) return new Error("it does not recognise this node's panel yet");
   const { error } = JSON.parse(text) as { error?: ConstructorParameters<typeof OperatingError>[0] };
   return error === undefined ? new Error(`the panel answered ${String(status)}`) : new OperatingError(error);
 }
@@ -60,11 +60,11 @@ class PinnedAgent extends Agent {
     callback?: (error: Error | null, stream: Duplex) => void,
   ): Duplex | null | undefined {
     const socket = super.createConnection(options, callback);
-    if (!(socket instanceof TLSSocket)) throw new TypeError('the panels speak TLS');
+    if (!(socket instanceof TLSSocket)) throw new TypeError('connections between panels require TLS');
     // Before anything of a request is sent, as with the checks that Node.js makes itself.
     socket.once('secureConnect', () => {
       if (socket.getPeerX509Certificate()?.fingerprint256 !== this.#fingerprint)
-        socket.destroy(new Error('its certificate is not the one that it has made known'));
+        socket.destroy(new Error('its certificate does not match the one it published'));
     });
     return socket;
   }
@@ -115,7 +115,10 @@ export class HttpsPeers implements PeersPort {
     const host = site.nodes.find(({ id }) => id === asked.nodeId)?.address;
     const agent = this.#agentFor(asked.nodeId);
     if (host === undefined || agent === undefined)
-      throw panelErrors.PANEL_NODE_AWAY({ node: asked.nodeId, problem: 'it has not made itself known yet' });
+      throw panelErrors.PANEL_NODE_AWAY({
+        node: asked.nodeId,
+        problem: 'it has not published its identity yet',
+      });
     const token = await tokens.issuePeer();
     const text = asked.body === undefined ? undefined : JSON.stringify(asked.body);
     return new Promise((resolve, reject) => {
@@ -147,7 +150,7 @@ export class HttpsPeers implements PeersPort {
           response.on('error', fail);
           response.on('data', (chunk: string) => {
             answered += chunk;
-            if (answered.length > ANSWER_BYTES_MAX) response.destroy(new Error('its answer is too long'));
+            if (answered.length > ANSWER_BYTES_MAX) response.destroy(new Error('its response is too large'));
           });
           response.on('end', () => {
             try {

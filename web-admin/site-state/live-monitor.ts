@@ -193,10 +193,7 @@ export class LiveWatch {
       await this.#readDirectory();
     } catch (error) {
       this.#directoryAtMs = -Infinity;
-      this.#options.log.warn(
-        { err: error },
-        'names and duties cannot be read again, the last known ones count',
-      );
+      this.#options.log.warn({ err: error }, 'cannot refresh the directory; using the cached one');
     }
   }
 
@@ -241,7 +238,7 @@ export class LiveWatch {
     const before = this.#seen.get(id);
     if (misses < MISSES_MAX) return;
     if (misses === MISSES_MAX)
-      this.#options.log.warn({ err: error, peer: id }, 'panel of a node does not answer');
+      this.#options.log.warn({ err: error, peer: id }, "a node's panel is not responding");
     if (before !== undefined) this.#seen.set(id, { ...before, isAnswering: false });
   }
 

@@ -7,26 +7,28 @@ import type { NodeStatus } from './status-source.js';
 const PanelNodeView = Type.Object({
   id: Type.String(),
   place: Type.String(),
-  address: Type.String({ description: "The node's own, which never moves." }),
+  address: Type.String({ description: "The node's fixed address." }),
   serviceAddress: Type.Optional(Type.String()),
 });
 
 export const PanelStatusView = frozen(
   Type.Object({
     node: PanelNodeView,
-    time: Type.String({ description: 'When this was made, ISO 8601.' }),
+    time: Type.String({ description: 'When this status was generated, ISO 8601.' }),
     home: Type.Optional(
       Type.String({
-        description: 'Node whose home the address is that was asked; absent for an address that never moves.',
+        description: 'Home node of the requested service address; absent for a fixed address.',
       }),
     ),
     light: Type.Enum(['home', 'away', 'direct', 'unknown'], {
       description:
-        'home: the address is served by its own node. away: a partner has taken it over. direct: asked on an address that never moves. unknown: the node has not reported.',
+        'home: the address is served by its home node. away: the partner has taken it over. direct: the request used a fixed address. unknown: the node has not reported.',
     }),
     report: Type.Object({
       state: Type.Enum(['fresh', 'stale', 'absent']),
-      since: Type.Optional(Type.String({ description: 'ISO 8601; absent when there never was one.' })),
+      since: Type.Optional(
+        Type.String({ description: 'Time of the last report, ISO 8601; absent if there has been none.' }),
+      ),
       sentence: Type.Optional(Type.String()),
       daemons: Type.Array(DaemonView),
       serviceAddresses: Type.Array(ServiceAddressView),

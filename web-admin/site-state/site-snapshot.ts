@@ -5,7 +5,8 @@ import type { AlarmCode } from './decide-alarms.js';
 
 const id = (description: string) => Type.String({ description });
 const words = (description: string) => Type.String({ description });
-const wallMs = (description: string) => Type.Number({ description: `${description}, ms of the wall clock.` });
+const wallMs = (description: string) =>
+  Type.Number({ description: `${description} (Unix time in milliseconds).` });
 const count = (description: string) => Type.Integer({ minimum: 0, description });
 const truth = (description: string) => Type.Boolean({ description });
 const orNull = nullable;
@@ -14,21 +15,25 @@ export const DaemonView = Type.Object({
   name: Type.String(),
   state: Type.String(),
   detail: Type.Optional(Type.String()),
-  sinceWallMs: Type.Optional(wallMs('Since when it is in this state')),
+  sinceWallMs: Type.Optional(wallMs('When the current state began')),
 });
 
 export const ServiceAddressView = Type.Object({
   address: Type.String(),
-  isHeld: truth('This node answers on it now.'),
-  isPathLost: Type.Optional(truth('The partner holds it, and its heartbeat does not arrive here.')),
-  generation: Type.Optional(Type.Number({ description: 'One more with each owner; absent: not known.' })),
+  isHeld: truth('This node currently holds the address.'),
+  isPathLost: Type.Optional(
+    truth('The partner holds the address, but its heartbeats are not reaching this node.'),
+  ),
+  generation: Type.Optional(
+    Type.Number({ description: 'Incremented on each change of owner; absent if unknown.' }),
+  ),
 });
 
 const FindingView = Type.Object({
   what: Type.String(),
-  wrong: count('Of the last look.'),
-  repaired: count('Since the start of call control.'),
-  atWallMs: Type.Optional(wallMs('When it was looked at; absent: not yet')),
+  wrong: count('Inconsistencies found by the last check.'),
+  repaired: count('Total since call control started.'),
+  atWallMs: Type.Optional(wallMs('Time of the last check; absent before the first')),
 });
 
 const NodeView = Type.Object({
@@ -39,90 +44,92 @@ const NodeView = Type.Object({
   serviceAddress: orNull(Type.String()),
   state: Type.Enum(['fresh', 'stale', 'absent', 'silent', 'voter'], {
     description:
-      'silent: its panel does not answer the one that is asked, or its store none of the others. voter: it has a store alone, which answers.',
+      "silent: the node's panel is unreachable from this node, or its store from all other nodes. voter: the node runs only a store, which is responding.",
   }),
-  seenWallMs: orNull(wallMs('When it answered last')),
-  sentence: words('What is going on there.'),
+  seenWallMs: orNull(wallMs('Time of the last response')),
+  sentence: words('Human-readable status summary.'),
   daemons: Type.Array(DaemonView),
   serviceAddresses: Type.Array(ServiceAddressView),
   isControlReachable: Type.Boolean(),
   isMediaReachable: Type.Boolean(),
-  isEngineReachable: truth('Its call control has a SIP engine.'),
-  calls: count('Now.'),
-  opened: count('Since the start of call control.'),
-  backlog: count('Records that are not in the store yet.'),
-  backlogAgeMs: Type.Number({ description: 'Of the oldest of them.' }),
+  isEngineReachable: truth('Call control is connected to the SIP engine.'),
+  calls: count('Calls in progress.'),
+  opened: count('Total since call control started.'),
+  backlog: count('Records not yet written to the store.'),
+  backlogAgeMs: Type.Number({ description: 'Age of the oldest record in the backlog.' }),
   isStoreReachable: Type.Boolean(),
-  isLinked: truth("Its call control hears the partner's."),
+  isLinked: truth("Call control is connected to the partner's call control."),
   aloneSinceWallMs: orNull(
-    wallMs("Since when its call control has not heard of the partner's; null: it has, or there is none"),
+    wallMs("When the link to the partner's call control was lost; null if it is up or there is no partner"),
   ),
   unheldSinceWallMs: orNull(
     wallMs(
-      'Since when the partner does not confirm what its SIP engine writes down; null: it does, or that is not known',
+      "When the partner stopped acknowledging the SIP engine's records; null if it acknowledges them or this is unknown",
     ),
   ),
-  islandSinceWallMs: orNull(wallMs('Since when nobody says that it may do everything; null: it may')),
-  isFenced: truth('The DR site serves the hospital: of carriers it takes emergencies alone.'),
-  isDraining: truth('No new calls but emergencies.'),
+  islandSinceWallMs: orNull(wallMs('When the node became isolated; null if it is not isolated')),
+  isFenced: truth('The DR site is active; this node accepts only emergency calls from carriers.'),
+  isDraining: truth('The node accepts no new calls except emergency calls.'),
   clockAheadMs: orNull(
     Type.Number({
       description:
-        'Of its clock before that of the node that made the picture, less the time of the answer; null: not known.',
+        "How far the node's clock is ahead of the node that built the snapshot, less the response time; null if unknown.",
     }),
   ),
   isOverloaded: truth('Some ordinary calls are sent to the partner.'),
   reconciled: Type.Array(FindingView),
   routingVersion: orNull(Type.Number()),
   routingRefused: orNull(
-    Type.Number({ description: 'A version of the routing that is active and does not fit this node.' }),
+    Type.Number({ description: 'An active routing version that this node rejected as incompatible.' }),
   ),
   promptsAwaited: Type.Array(id('`zh-CN/greeting`'), {
-    description: 'Recordings that have not come to the node yet.',
+    description: 'Custom recordings that have not reached this node yet.',
   }),
   disk: nullable(Type.Object({ usedPercent: Type.Number(), freeBytes: Type.Number() })),
   certificates: Type.Array(
-    Type.Object({ of: Type.Enum(['panel', 'phones']), expiresWallMs: wallMs('Until when it is good') }),
+    Type.Object({ of: Type.Enum(['panel', 'phones']), expiresWallMs: wallMs('Expiry time') }),
   ),
 });
 
 const AddressView = Type.Object({
-  home: id('Node whose address it is.'),
+  home: id('Home node of the address.'),
   address: Type.String(),
-  holder: orNull(id('Node that answers on it; null: none that is known.')),
+  holder: orNull(id('Node that holds the address; null if unknown.')),
   generation: orNull(
-    Type.Number({ description: 'One more with each owner; null: not known, or nobody else could have it.' }),
+    Type.Number({
+      description: 'Incremented on each change of owner; null if unknown or if the address cannot move.',
+    }),
   ),
 });
 
 const TakeoverView = Type.Object({
-  home: id('Node whose address it is.'),
+  home: id('Home node of the address.'),
   address: Type.String(),
   from: Type.String(),
   to: Type.String(),
   generation: Type.Number(),
   atWallMs: wallMs('When'),
   isPlanned: Type.Boolean(),
-  kept: count('Calls that went on.'),
-  lost: count('Calls that did not.'),
+  kept: count('Calls that survived the takeover.'),
+  lost: count('Calls lost in the takeover.'),
   tookMs: Type.Number(),
 });
 
 const PartyView = Type.Object({
   kind: Type.Enum(['trunk', 'seat']),
-  number: words('Empty when it is withheld.'),
+  number: words('Phone number; empty if withheld.'),
   trunkId: Type.String(),
   seatId: Type.String(),
 });
 
 const CallView = Type.Object({
   callId: Type.String(),
-  node: id('That has the call now.'),
+  node: id('Node that is handling the call.'),
   state: Type.String(),
   callback: Type.Optional(
     Type.Enum(['asked', 'lost', 'givenUp'], {
       description:
-        'Nobody is on the line, and the caller is called back: he has asked for it, or his line broke, or he is an emergency who hung up before anybody answered. givenUp: an emergency that was not reached. Absent: it is a call.',
+        'Present for a callback request, absent for a live call. The caller requested a callback, was disconnected, or abandoned an emergency call before it was answered. givenUp: an emergency caller could not be reached.',
     }),
   ),
   direction: Type.String(),
@@ -131,17 +138,21 @@ const CallView = Type.Object({
   priority: Type.Number(),
   caller: PartyView,
   other: nullable(PartyView),
-  openedWallMs: wallMs('Of the first INVITE'),
-  waitingSinceWallMs: orNull(wallMs('The waiting clock; null: it does not wait')),
-  position: orNull(Type.Integer({ description: '1 is next in its department; null: in no queue.' })),
-  home: Type.Optional(id('Node to whose service address it came. It moves with that address.')),
+  openedWallMs: wallMs('Time of the first INVITE'),
+  waitingSinceWallMs: orNull(wallMs('Start of the wait; null if the call is not waiting')),
+  position: orNull(
+    Type.Integer({ description: "Position in the department's queue, starting at 1; null if not queued." }),
+  ),
+  home: Type.Optional(
+    id('Home node of the service address that received the call. The call moves with that address.'),
+  ),
   ringingSeatIds: Type.Array(Type.String()),
-  isMoved: truth('By a key or a word, which can be taken back.'),
+  isMoved: truth('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(
     Type.Object({
-      trigger: words('Why it is one; empty: it came as one.'),
-      sinceWallMs: wallMs('Since when'),
-      isOutside: truth('It rings outside of the house.'),
+      trigger: words('What escalated the call; empty if it arrived as an emergency call.'),
+      sinceWallMs: wallMs('When the call became an emergency call'),
+      isOutside: truth('The call is ringing an external number.'),
     }),
   ),
 });
@@ -155,75 +166,81 @@ const SeatView = Type.Object({
   departmentIds: Type.Array(Type.String()),
   takesEmergencies: Type.Boolean(),
   isReachable: Type.Boolean(),
-  isLeaving: truth('Its call-taker is logged out once the call is over, and may have logged in elsewhere.'),
-  hasCallToNote: truth('Its last call of a queue has no disposition yet, and can still get one.'),
-  awaySinceWallMs: orNull(
-    wallMs('Since when this panel has seen its phone registered nowhere; null: it is registered'),
+  isLeaving: truth(
+    'The agent will be logged out when the call ends, and may already be logged in elsewhere.',
   ),
-  node: orNull(id('That offers it calls; null: its phone is registered nowhere.')),
+  hasCallToNote: truth("The seat's last queue call has no disposition code yet and can still be given one."),
+  awaySinceWallMs: orNull(
+    wallMs('When this panel first saw the phone unregistered; null if it is registered'),
+  ),
+  node: orNull(id('Node that dispatches calls to the seat; null if the phone is not registered.')),
 });
 
 const RegistrationView = Type.Object({
-  home: id('Node whose service address it is.'),
+  home: id('Home node of the service address.'),
   isRegistered: Type.Boolean(),
-  lastStatus: Type.Number({ description: 'Of the last answer; 0: not tried yet; 408: none.' }),
-  sinceWallMs: wallMs('Since when it is so'),
+  lastStatus: Type.Number({
+    description: 'SIP status of the last response; 0 before the first attempt, 408 on timeout.',
+  }),
+  sinceWallMs: wallMs('When the current state began'),
 });
 
 const TrunkView = Type.Object({
   trunkId: Type.String(),
   node: Type.String(),
   registrations: Type.Array(RegistrationView, {
-    description: 'Of the addresses that the node holds; empty when the carrier wants none.',
+    description: 'Registrations of the addresses that the node holds; empty if the carrier requires none.',
   }),
   isUp: nullable(Type.Boolean()),
   lastStatus: orNull(Type.Number()),
-  isUntrusted: Type.Boolean({ description: 'It is down for its certificate.' }),
-  sinceWallMs: wallMs('Since when it is so'),
-  fullSinceWallMs: orNull(wallMs('Since when ordinary calls find no line; null: they do')),
+  isUntrusted: Type.Boolean({ description: 'The trunk is down because its certificate is not trusted.' }),
+  sinceWallMs: wallMs('When the current state began'),
+  fullSinceWallMs: orNull(
+    wallMs('When the trunk ran out of lines for ordinary calls; null if lines are available'),
+  ),
 });
 
 const TestView = Type.Object({
   number: Type.String(),
   trunkId: Type.String(),
-  outcome: orNull(words('Null: not tested yet.')),
-  status: orNull(Type.Number({ description: 'SIP status that ended it.' })),
+  outcome: orNull(words('Result of the last test; null before the first.')),
+  status: orNull(Type.Number({ description: 'SIP status that ended the test call.' })),
   returnedMs: orNull(Type.Number()),
   atWallMs: orNull(wallMs('When')),
-  failuresInARow: count('Of all nodes.'),
-  isOverdue: truth('Nobody makes the test calls that are wanted.'),
+  failuresInARow: count('Consecutive failures across all nodes.'),
+  isOverdue: truth('Scheduled test calls are not being placed.'),
 });
 
 const QueueView = Type.Object({
   departmentId: Type.String(),
-  waiting: count('Callers on the line, and emergencies whose line broke.'),
-  emergencies: count('Of them.'),
-  callbacks: count('Others who are called back in their turn.'),
-  oldestWallMs: orNull(wallMs('Since when the first of them waits')),
+  waiting: count('Waiting callers, including disconnected emergency callers.'),
+  emergencies: count('Emergency calls among the waiting callers.'),
+  callbacks: count('Other callback requests in the queue.'),
+  oldestWallMs: orNull(wallMs('When the longest-waiting caller started waiting')),
   seatsReady: Type.Integer(),
   seatsTalking: Type.Integer(),
   seatsIn: Type.Integer(),
 });
 
 const AlarmView = Type.Object({
-  alarmId: id('The same as long as it is the same trouble.'),
+  alarmId: id('Stable for as long as the same condition persists.'),
   code: Type.Unsafe<AlarmCode>(Type.String()),
   severity: Type.Enum(['critical', 'warning']),
   params: Type.Record(Type.String(), Type.String()),
-  sinceWallMs: Type.Optional(wallMs('Since when; absent: not known')),
+  sinceWallMs: Type.Optional(wallMs('When the alarm was raised; absent if unknown')),
 });
 
 export const LivePictureView = frozen(
   Type.Object({
-    atWallMs: wallMs('When it was made'),
-    node: id('Whose panel made it.'),
+    atWallMs: wallMs('When the snapshot was built'),
+    node: id('Node whose panel built the snapshot.'),
     nodes: Type.Array(NodeView),
     addresses: Type.Array(AddressView),
     takeovers: Type.Array(TakeoverView, {
-      description: 'The latest first, at most one of each address by each node.',
+      description: 'Newest first; at most one per address and node.',
     }),
     calls: Type.Array(CallView, {
-      description: 'Those that the account may see, with those who are called back.',
+      description: 'Calls and callback requests visible to this account.',
     }),
     seats: Type.Array(SeatView),
     trunks: Type.Array(TrunkView),
@@ -232,20 +249,21 @@ export const LivePictureView = frozen(
       {
         waiting: Type.Integer(),
         talking: Type.Integer(),
-        oldestWallMs: orNull(wallMs('Since when the first of those waits')),
+        oldestWallMs: orNull(wallMs('When the longest-waiting emergency caller started waiting')),
       },
-      { description: 'Of all callers, whoever looks.' },
+      { description: "Site-wide totals, regardless of the account's permissions." },
     ),
-    tests: Type.Array(TestView, { description: 'Test calls: the last one of all nodes.' }),
-    alarms: Type.Array(AlarmView, { description: 'Worst first.' }),
+    tests: Type.Array(TestView, { description: 'Latest test call results across all nodes.' }),
+    alarms: Type.Array(AlarmView, { description: 'Most severe first.' }),
     capacity: Type.Object(
       {
         aloneCalls: Type.Number(),
-        bound: Type.Enum(['machine', 'mediaPorts', 'trunkLines'], { description: 'The narrowest.' }),
+        bound: Type.Enum(['machine', 'mediaPorts', 'trunkLines'], { description: 'The limiting resource.' }),
         nowCalls: Type.Integer(),
       },
       {
-        description: 'What one node of the house can carry when it is alone, and what all of them carry now.',
+        description:
+          'Call capacity of one primary-site node running alone, and the current number of calls on all nodes.',
       },
     ),
     approvals: Type.Array(
@@ -257,7 +275,7 @@ export const LivePictureView = frozen(
       }),
       {
         description:
-          'What waits for a second person, for whoever could be it; and what came of it in the last day, for whoever asked.',
+          'Pending requests that this account can decide, and the outcome of its own requests in the last day.',
       },
     ),
   }),

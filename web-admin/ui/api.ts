@@ -44,8 +44,8 @@ export function urlOf(path: string, { params = {}, query = {} }: AnyInput): stri
 
 const NO_ANSWER: ErrorBody = {
   code: 'NO_ANSWER',
-  message: 'no node answers',
-  action: 'The page goes on trying by itself.',
+  message: 'no node is responding',
+  action: 'The page keeps retrying automatically.',
   retryable: true,
 };
 

@@ -37,7 +37,7 @@ export function LanguageProvider(props: {
 
 export function useSpoken(): Spoken {
   const spoken = useContext(Context);
-  if (spoken === undefined) throw new Error('texts are asked for outside of their provider');
+  if (spoken === undefined) throw new Error('the i18n context was used outside its provider');
   return spoken;
 }
 

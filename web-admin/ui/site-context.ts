@@ -19,7 +19,7 @@ export const Site = createContext<SiteContext | undefined>(undefined);
 
 export function useSite(): SiteContext {
   const site = useContext(Site);
-  if (site === undefined) throw new Error('the site is asked for outside of its provider');
+  if (site === undefined) throw new Error('the site context was used outside its provider');
   return site;
 }
 

@@ -4,22 +4,23 @@ import { defineErrors } from '../../../cluster/base/errors.js';
 export const mediaErrors = defineErrors({
   MEDIA_UNREACHABLE: {
     message: 'rtpengine cannot be reached for "{command}"',
-    action: 'See the state of rtpengine on this node; new calls go to the partner meanwhile.',
+    action: 'Check rtpengine on this node. New calls go to the partner until it recovers.',
     retryable: true,
   },
   MEDIA_NO_ANSWER: {
     message: 'rtpengine did not answer "{command}" within {deadlineMs} ms',
-    action: 'rtpengine hangs, or its Redis does: see both; new calls go to the partner meanwhile.',
+    action:
+      'Check rtpengine and its Redis; one of them is hung. New calls go to the partner until it recovers.',
     retryable: true,
   },
   MEDIA_REFUSED: {
-    message: 'rtpengine refused "{command}": {reason}',
-    action: 'See the log of rtpengine for the call of this moment.',
+    message: 'rtpengine rejected "{command}": {reason}',
+    action: 'Check the rtpengine log at the time of this error.',
     retryable: false,
   },
   MEDIA_NO_CODEC: {
     message: 'no audio codec in common: {offered} was offered',
-    action: 'Allow PCMA, PCMU, G.722 or Opus at the peer.',
+    action: 'Enable PCMA, PCMU, G.722 or Opus on the peer.',
     retryable: false,
   },
 });

@@ -3,13 +3,14 @@ import { defineErrors } from '../../../cluster/base/errors.js';
 
 export const signallingErrors = defineErrors({
   SIGNALLING_GONE: {
-    message: 'the party of leg {leg} has hung up',
-    action: 'Nothing: the call is over.',
+    message: 'the remote party on leg {leg} has hung up',
+    action: 'No action is needed: the call has ended.',
     retryable: false,
   },
   SIGNALLING_REFUSED: {
-    message: 'the phone of leg {leg} refused new media with status {status}',
-    action: 'See the codecs and the encryption that the phone offers; after 491 and 503 it is asked again.',
+    message: 'the phone on leg {leg} rejected the media update with status {status}',
+    action:
+      "Check the phone's codec and encryption settings. After a 491 or 503 the request is retried automatically.",
     retryable: true,
   },
 });

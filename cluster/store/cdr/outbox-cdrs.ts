@@ -169,7 +169,7 @@ export class OutboxCallRecords implements CallRecordPort {
   #find(callId: string, what: string): CallRow | undefined {
     const row = this.#open.get(callId);
     if (row === undefined)
-      this.#options.log.warn({ call: callId, what }, 'the record of the call is not open: left as it is');
+      this.#options.log.warn({ call: callId, what }, 'the CDR is not open; leaving it unchanged');
     return row;
   }
 

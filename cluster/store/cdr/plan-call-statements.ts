@@ -239,7 +239,7 @@ function isCallEntryKind(kind: string): kind is CallEntryKind {
 
 /** @throws RangeError for an entry of another kind */
 export function planCallStatements({ kind, data }: OutboxEntry): readonly Statement[] {
-  if (!isCallEntryKind(kind)) throw new RangeError(`"${kind}" is nothing about a call`);
+  if (!isCallEntryKind(kind)) throw new RangeError(`"${kind}" is not a call entry kind`);
   const plan = PLANS[kind] as (data: object) => readonly Statement[];
   return plan(data);
 }

@@ -27,7 +27,7 @@ export const CALLS_LIMIT_MAX = 1000;
 
 function checkLimit(limit: number): void {
   if (!Number.isSafeInteger(limit) || limit < 1 || limit > CALLS_LIMIT_MAX)
-    throw new RangeError(`the limit of calls is 1 to ${String(CALLS_LIMIT_MAX)}, not ${String(limit)}`);
+    throw new RangeError(`the call limit must be 1 to ${String(CALLS_LIMIT_MAX)}, not ${String(limit)}`);
 }
 
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];

@@ -85,7 +85,7 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     await this.#execute([[ADD, kind, sha256, json, createdBy, this.#wallMs(), kind]]);
     const find = 'SELECT * FROM configuration_documents WHERE kind = ? AND sha256 = ?';
     const [row] = await this.#queryLeader([find, kind, sha256]);
-    if (row === undefined) throw noSuchDocument(kind, 'the one that was just added');
+    if (row === undefined) throw noSuchDocument(kind, 'newly added');
     return versionOf(row);
   }
 
@@ -136,7 +136,7 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     const left = Number(active?.['version'] ?? 0);
     if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
     const [row] = await this.#queryLeader([PREVIOUS, kind]);
-    if (row === undefined) throw noSuchDocument(kind, 'that was active before');
+    if (row === undefined) throw noSuchDocument(kind, 'previously active');
     const version = Number(row['version']);
     // At once: a second person who presses now would get back what is left here.
     await this.#execute([

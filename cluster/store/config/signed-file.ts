@@ -75,7 +75,7 @@ function readEnvelope(text: string): { readonly signature: string; readonly cont
   try {
     read = JSON.parse(text);
   } catch (error) {
-    throw new RangeError('the file is no JSON', { cause: error });
+    throw new RangeError('the file is not valid JSON', { cause: error });
   }
   const { signature, content } = (read ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof signature !== 'string' || typeof content !== 'string')

@@ -65,7 +65,7 @@ function isPanelKind(kind: string): kind is keyof PanelEntries {
 
 /** @throws RangeError for an entry of another kind */
 export function planPanelStatements({ kind, data }: OutboxEntry): readonly Statement[] {
-  if (!isPanelKind(kind)) throw new RangeError(`"${kind}" is nothing about the panel`);
+  if (!isPanelKind(kind)) throw new RangeError(`"${kind}" is not a panel entry kind`);
   const plan = PLANS[kind] as (data: object) => readonly Statement[];
   return plan(data);
 }

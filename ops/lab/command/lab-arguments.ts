@@ -54,7 +54,7 @@ function parseWan(values: OptionValues): RpcParams {
   };
   const isCut = values['cut'] === true;
   if (!isCut && Object.values(change).every((value) => value === undefined))
-    throw badArgument('wan', 'nothing to change', 'Give --delay, --jitter, --loss or --cut.');
+    throw badArgument('wan', 'nothing to change', 'Specify --delay, --jitter, --loss or --cut.');
   return { place: textOption(values, 'place') ?? 'dr', change: { ...change, cut: isCut } };
 }
 
@@ -63,7 +63,7 @@ const COMMANDS = {
     words: [],
     options: { json: 'boolean' },
     optionsShown: '[--json]',
-    help: ['every node, its daemons, addresses, Raft, live state, disk; what is wrong on purpose'],
+    help: ["shows each node's daemons, addresses, Raft, live state and disk, and the injected faults"],
   },
   kill: {
     words: ['NODE'],
@@ -75,14 +75,14 @@ const COMMANDS = {
     words: ['NODE'],
     options: {},
     optionsShown: '',
-    help: ['boots a killed node from the disk it had, and moves its address back to it'],
+    help: ['boots a killed node from its existing disk and fails its address back'],
     deadlineMs: () => POWER_ON_DEADLINE_MS,
   },
   freeze: {
     words: ['NODE'],
     options: { service: 'string', for: 'string' },
     optionsShown: '[--service NAME] [--for MS]',
-    help: [`the node, or one service of it, stands still; default ${String(FREEZE_MS)} ms`],
+    help: [`suspends the node or one of its services; default ${String(FREEZE_MS)} ms`],
     parse: parseFreeze,
     deadlineMs: ({ forMs }) => Number(forMs) + DEADLINE_MS,
   },
@@ -96,9 +96,9 @@ const COMMANDS = {
     words: ['NODE'],
     options: {},
     optionsShown: '',
-    help: ['pulls the network cable; the node runs on'],
+    help: ['pulls the network cable; the node keeps running'],
   },
-  plug: { words: ['NODE'], options: {}, optionsShown: '', help: ['puts it back in'] },
+  plug: { words: ['NODE'], options: {}, optionsShown: '', help: ['plugs the network cable back in'] },
   partition: {
     words: ['A', 'B'],
     options: { only: 'string', 'one-way': 'boolean' },
@@ -117,8 +117,8 @@ const COMMANDS = {
     options: { place: 'string', delay: 'string', jitter: 'string', loss: 'string', cut: 'boolean' },
     optionsShown: '[--place dr|witness] [--delay MS] [--jitter MS] [--loss PERCENT] [--cut]',
     help: [
-      'the link to the DR site (or the witness), both directions alike; --delay is one way, so a',
-      'round trip takes twice that; what is not named stays, but without --cut the link is whole',
+      'impairs the link to the DR site (or the witness) in both directions; --delay is one way, so a',
+      'round trip takes twice that; omitted settings are kept, but omitting --cut restores the link',
     ],
     parse: parseWan,
   },
@@ -126,15 +126,15 @@ const COMMANDS = {
     words: [],
     options: {},
     optionsShown: '',
-    help: ['partitions, pulled cables and WANs as they were at the start'],
+    help: ['undoes all partitions, pulled cables and WAN impairments'],
   },
   'fill-disk': {
     words: ['NODE'],
     options: {},
     optionsShown: '',
-    help: ["not one block of the node's data disk stays free"],
+    help: ["fills the node's data disk completely"],
   },
-  'free-disk': { words: ['NODE'], options: {}, optionsShown: '', help: ['takes that back'] },
+  'free-disk': { words: ['NODE'], options: {}, optionsShown: '', help: ['frees the data disk again'] },
   stop: { words: [], options: {}, optionsShown: '', help: ['takes the box down, as Ctrl-C does'] },
 } as const satisfies Readonly<Record<string, CommandShape>>;
 
@@ -173,7 +173,7 @@ function nameWords(name: CommandName, positionals: readonly string[], usage: str
   const missing = words[positionals.length];
   if (missing !== undefined) throw badArgument(missing, 'it is missing', `Usage: ${usage}`);
   const surplus = positionals[words.length];
-  if (surplus !== undefined) throw badArgument(surplus, 'that is a word too many', `Usage: ${usage}`);
+  if (surplus !== undefined) throw badArgument(surplus, 'unexpected argument', `Usage: ${usage}`);
   return Object.fromEntries(words.map((word, index) => [word.toLowerCase(), positionals[index]]));
 }
 

@@ -36,7 +36,7 @@ export function chooseBox(asked: string | undefined, boxes: readonly KnownBox[])
   const [first, second] = ready.length === 0 ? boxes : ready;
   if (first === undefined) throw opsErrors.LAB_NO_BOX();
   if (second !== undefined)
-    throw badArgument('--box', `several boxes are running: ${ids.join(', ')}`, 'Say which one you mean.');
+    throw badArgument('--box', `several boxes are running: ${ids.join(', ')}`, 'Specify which one to use.');
   if (!first.isReady) throw opsErrors.LAB_NOT_READY({ box: first.id });
   return first.id;
 }

@@ -106,7 +106,7 @@ export class LabMethods {
     const node = textOf(params, 'node');
     const forMs = Number(params['forMs']);
     const { service } = params;
-    const time = `stood still for ${String(forMs)} ms and goes on`;
+    const time = `was suspended for ${String(forMs)} ms and has resumed`;
     if (service === undefined) {
       await this.#afterOthers(node, () => this.#box.freeze(node, forMs));
       return { sentence: `node ${node} ${time}` };
@@ -125,7 +125,7 @@ export class LabMethods {
 
   async #unplug(node: string): Promise<CommandAnswer> {
     await this.#afterOthers(node, () => this.#box.unplug(node));
-    const sentence = `the cable of node ${node} is pulled; everything on it runs on`;
+    const sentence = `the cable of node ${node} is pulled; its processes keep running`;
     return { sentence, undo: `plug ${node}` };
   }
 
@@ -136,7 +136,7 @@ export class LabMethods {
 
   async #partition(params: RpcParams): Promise<CommandAnswer> {
     const [one, other] = [this.#getSpace(textOf(params, 'a')), this.#getSpace(textOf(params, 'b'))];
-    if (one === other) throw badArgument('B', `"${other}" stands on both sides`, 'Name another node.');
+    if (one === other) throw badArgument('B', `"${other}" is specified for both sides`, 'Name another node.');
     const only = params['only'] as Cut['only'];
     const isOneWay = params['isOneWay'] === true;
     await this.#box.partition(one, other, only === undefined ? { isOneWay } : { only, isOneWay });

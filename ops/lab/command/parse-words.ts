@@ -46,8 +46,8 @@ export function numberOption(
   const value = Number(text);
   const { min, max, unit } = range;
   if (typeof text === 'string' && text.trim() !== '' && value >= min && value <= max) return value;
-  const fix = `Give ${unit} from ${String(min)} to ${String(max)}.`;
-  throw badArgument(`--${name}`, `"${String(text)}" will not do`, fix);
+  const fix = `Specify ${unit} from ${String(min)} to ${String(max)}.`;
+  throw badArgument(`--${name}`, `"${String(text)}" is not valid`, fix);
 }
 
 /** @returns undefined when the option is not given. @throws LAB_BAD_ARGUMENT */
@@ -72,5 +72,5 @@ export function textOption(values: OptionValues, name: string): string | undefin
 export function boxOption(values: OptionValues): string | undefined {
   const id = textOption(values, 'box');
   if (id === undefined || BOX_ID_PATTERN.test(id)) return id;
-  throw badArgument('--box', `"${id}" is no box id`, 'Use 1 to 8 characters of a-z and 0-9.');
+  throw badArgument('--box', `"${id}" is not a valid box id`, 'Use 1 to 8 characters of a-z and 0-9.');
 }

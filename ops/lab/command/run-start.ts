@@ -127,7 +127,7 @@ class BoxStart {
     });
     if (args.panelListen !== undefined) {
       const { address } = args.panelListen;
-      this.#options.print(`          whoever reaches ${address} can try to log in there`);
+      this.#options.print(`          anyone who can reach ${address} can try to log in there`);
     }
     await this.#openCommands();
     await this.#step(() => this.#startTraffic());

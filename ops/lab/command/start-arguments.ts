@@ -27,8 +27,8 @@ export const START_HELP = `Brings a site in a box up in the foreground; Ctrl-C t
   --box ID                  id of the box, 1 to 8 of a-z and 0-9; default: one that is free
   --layout LAYOUT           pair+dr (default): nodes a, b and the DR node d
                             two-two-one: nodes a, b, two DR nodes d, e and the witness w
-  --calls N                 so many patients call in a minute, 0 to 120; default: 12, and an emergency
-                            each minute; 0: nobody calls, phones 8005 to 8012 are yours
+  --calls N                 simulated patient calls per minute, 0 to 120; default: 12, plus one emergency
+                            call a minute; 0: no calls, and phones 8005 to 8012 are free for you to use
   --attach INTERFACE        lets real phones on the LAN of this host interface reach the service
                             addresses; what is done is listed, and undone at the end. 8005 and 8006
                             are left to them, and patients ring there
@@ -37,7 +37,7 @@ export const START_HELP = `Brings a site in a box up in the foreground; Ctrl-C t
   --panel-listen ADDR[:PORT] the panel listens there too; default: 127.0.0.1 only
   --help                    this text
 
-  RQLITED in the environment names another rqlited than the one of the npm package.
+  RQLITED in the environment names an rqlited to use instead of the one from the npm package.
   WARDLINE_LOG_ARCHIVE names a folder that receives the nodes' logs when the lab site stops.
 `;
 
@@ -53,24 +53,28 @@ const OPTIONS = {
 
 function parsePanelListen(text: string): NonNullable<StartArguments['panelListen']> {
   const [address = '', port, ...rest] = text.split(':');
-  const fix = 'Give an IPv4 address of this machine, and perhaps a port, such as 192.0.2.10:8443.';
+  const fix = 'Specify an IPv4 address of this machine with an optional port, such as 192.0.2.10:8443.';
   if (!isIPv4(address) || rest.length > 0)
-    throw badArgument('--panel-listen', `"${text}" is no address`, fix);
+    throw badArgument('--panel-listen', `"${text}" is not a valid address`, fix);
   if (port === undefined) return { address };
   const number = Number(port);
   if (!Number.isInteger(number) || number < 1 || number > 65_535)
-    throw badArgument('--panel-listen', `"${port}" is no port`, fix);
+    throw badArgument('--panel-listen', `"${port}" is not a valid port`, fix);
   return { address, port: number };
 }
 
 function parseAttach(name: string, address: string | undefined): AttachOptions {
   if (!/^[^\s/]{1,15}$/.test(name))
-    throw badArgument('--attach', `"${name}" is no interface`, 'Name one that "ip link" shows.');
+    throw badArgument(
+      '--attach',
+      `"${name}" is not a valid interface name`,
+      'Name one that "ip link" shows.',
+    );
   if (address === undefined) return { interface: name };
   const [host = '', length = ''] = address.split('/');
   if (!isIPv4(host) || !/^\d+$/.test(length) || Number(length) < 8 || Number(length) > 30) {
-    const fix = 'Give an address with its prefix length, such as 192.0.2.10/24.';
-    throw badArgument('--attach-address', `"${address}" will not do`, fix);
+    const fix = 'Specify an address with its prefix length, such as 192.0.2.10/24.';
+    throw badArgument('--attach-address', `"${address}" is not valid`, fix);
   }
   return { interface: name, address };
 }
@@ -78,7 +82,11 @@ function parseAttach(name: string, address: string | undefined): AttachOptions {
 function parseCalls(text: string | undefined): number {
   const number = Number(text ?? CALLS_PER_MINUTE);
   if (text !== undefined && (!/^\d{1,3}$/.test(text) || number > 120))
-    throw badArgument('--calls', `"${text}" will not do`, 'Give how many a minute, 0 to 120.');
+    throw badArgument(
+      '--calls',
+      `"${text}" is not valid`,
+      'Specify the number of calls per minute, 0 to 120.',
+    );
   return number;
 }
 
@@ -91,7 +99,7 @@ export function parseStartArguments(args: readonly string[]): StartArguments {
   const attach = textOption(values, 'attach');
   const attachAddress = textOption(values, 'attach-address');
   if (attach === undefined && attachAddress !== undefined)
-    throw badArgument('--attach-address', 'it says where on a LAN', 'Name the interface with --attach.');
+    throw badArgument('--attach-address', 'it requires --attach', 'Name the interface with --attach.');
   const panelListen = textOption(values, 'panel-listen');
   return {
     ...(box === undefined ? {} : { box }),

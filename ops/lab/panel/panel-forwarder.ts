@@ -41,7 +41,7 @@ export const EVERY_ADDRESS = '0.0.0.0';
 const PROGRAM = fileURLToPath(new URL('./panel-hub-main.js', import.meta.url));
 const RESTART_DELAY_MS = 500;
 const PORTS_TRIED = 50;
-const REFUSAL = 'The way into the box is not open. See: npm run lab -- status\n';
+const REFUSAL = 'The connection to the box is not open. See: npm run lab -- status\n';
 
 export class PanelForwarder {
   readonly #options: PanelForwarderOptions;

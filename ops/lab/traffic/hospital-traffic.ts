@@ -95,7 +95,7 @@ export class HospitalTraffic {
     }
     void this.#run();
     const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'nobody calls';
-    return `hospital: ${String(seats.length)} call-takers at their phones, ${callers}`;
+    return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
   }
 
   get #hasCallers(): boolean {

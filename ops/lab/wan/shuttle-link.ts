@@ -50,7 +50,7 @@ export class ShuttleLink {
     const answer = this.#nextLine();
     this.#process.stdin?.write(`${JSON.stringify(change)}\n`);
     const { applied, refused } = await answer;
-    if (applied === undefined) throw this.#failed(refused ?? 'it gave no answer that is understood');
+    if (applied === undefined) throw this.#failed(refused ?? 'it returned an invalid response');
     this.#impairment = applied;
     return applied;
   }

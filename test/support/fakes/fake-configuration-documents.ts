@@ -84,7 +84,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
       )
       .sort((a, b) => (b.activatedWallMs ?? 0) - (a.activatedWallMs ?? 0));
     if (previous === undefined)
-      throw clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version: 'that was active before' });
+      throw clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version: 'previously active' });
     const activated = await this.activate(kind, previous.version, activatedBy);
     this.#documents = this.#documents.map((one) =>
       one.kind === kind && one.version === active?.version ? { ...one, isRolledBack: true } : one,

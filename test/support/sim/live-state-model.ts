@@ -102,7 +102,7 @@ export class LiveStateModel {
     kind: FactKind,
   ): Promise<ReadonlyMap<string, unknown>> {
     await clock.sleep(1);
-    if (whose === 'own' && this.isAway) throw new Error('live state is away');
+    if (whose === 'own' && this.isAway) throw new Error('live state is unavailable');
     return this.read(whose, `${kind} `);
   }
 }

@@ -5,7 +5,7 @@ import { assert, assertRejects } from '../spec.js';
 /** @param documents without any document */
 export async function keepsVersions(documents: ConfigurationDocumentsPort): Promise<void> {
   assert.is(await documents.findActive('routing'), undefined);
-  await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
+  await assertRejects(documents.rollBack('routing', 'li'), /no routing config/);
   const first = await documents.add('routing', '{"a":1}', 'li');
   const second = await documents.add('routing', '{"a":2}', 'wang');
   assert.equal([first.version, second.version, first.isActive], [1, 2, false]);
@@ -30,7 +30,7 @@ export async function keepsVersions(documents: ConfigurationDocumentsPort): Prom
   assert.is((await documents.getVersion('routing', 2)).json, '{"a":2}');
 
   // Going back again does not lead to what was left a moment ago.
-  await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
+  await assertRejects(documents.rollBack('routing', 'li'), /no routing config/);
   await documents.activate('routing', 2, 'li');
   assert.is((await documents.rollBack('routing', 'li')).version, 1);
 }

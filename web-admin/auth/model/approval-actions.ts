@@ -41,7 +41,7 @@ export const APPROVAL_ACTIONS = {
     asks: RUNS_SITE,
     approves: RUNS_SITE,
     about: 'node',
-    sentence: (node) => `node ${node} may do everything: the DR site does not serve the hospital`,
+    sentence: (node) => `end the isolation of node ${node}: the DR site is not active`,
     isKnown: (node, { isNode }) => isNode(node),
     carryOut: (node, { orderNode }) => orderNode(node, 'confirm'),
   },

@@ -6,20 +6,20 @@ import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from
 import { accountName, AccountView, newPassword } from '../login/api.js';
 
 const accountFields = {
-  displayName: text(64, 'Give the name that others see, at most 64 characters.'),
+  displayName: text(64, 'Enter a display name of at most 64 characters.'),
   roles: Type.Array(Type.Enum([...ROLES], { description: `Use ${ROLES.join(', ')}.` }), {
     minItems: 1,
     maxItems: ROLES.length,
     uniqueItems: true,
     description: 'List at least one role.',
   }),
-  departments: Type.Array(text(64, 'Give the id of a department.'), {
+  departments: Type.Array(text(64, 'Enter a department ID.'), {
     maxItems: 200,
-    description: 'List ids of departments.',
+    description: 'List department IDs.',
   }),
 };
 
-const accountParams = Type.Object({ accountId: text(40, 'Give the id of an account.') }, strict);
+const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') }, strict);
 
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
@@ -45,10 +45,10 @@ export const AuditEntryView = Type.Object({
   entryId: Type.String(),
   node: Type.String(),
   wallMs: Type.Number(),
-  actor: Type.String({ description: 'Id of an account, or empty for nobody.' }),
-  actorName: Type.String({ description: 'As people know him.' }),
+  actor: Type.String({ description: 'Account ID; empty if no account was involved.' }),
+  actorName: Type.String({ description: 'Display name of the actor.' }),
   action: Type.String(),
-  subject: Type.String({ description: 'What it was done to.' }),
+  subject: Type.String({ description: 'Target of the action.' }),
   outcome: Type.Enum(['done', 'refused', 'failed']),
   detail: Type.Record(Type.String(), Type.String()),
 });
@@ -57,8 +57,13 @@ export type AuditEntryView = Frozen<Static<typeof AuditEntryView>>;
 /** The latest first, page by page. */
 const pageQuery = Type.Object(
   {
-    before: Type.Optional(Type.Integer({ minimum: 0, description: 'Give ms of the wall clock.' })),
-    limit: Type.Integer({ minimum: 1, maximum: 500, default: 100, description: 'Give 1 to 500.' }),
+    before: Type.Optional(Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' })),
+    limit: Type.Integer({
+      minimum: 1,
+      maximum: 500,
+      default: 100,
+      description: 'Enter a number from 1 to 500.',
+    }),
   },
   strict,
 );
@@ -67,19 +72,19 @@ const auditQuery = Type.Object(
   {
     ...pageQuery.properties,
     /** Another entry may be of the same millisecond. */
-    beforeId: Type.Optional(text(40, 'Give the id of the last entry that you have, or leave it out.')),
+    beforeId: Type.Optional(text(40, 'Enter the ID of the last entry received, or leave it empty.')),
   },
   strict,
 );
 
 export const ACCOUNTS_API = {
   'GET /api/accounts': {
-    summary: 'All accounts',
+    summary: 'List accounts',
     access: ['securityAdministrator', 'auditAdministrator', 'auditor'],
     response: Type.Array(AccountView),
   },
   'POST /api/accounts': {
-    summary: 'A new account; its second factor is enrolled at the first login',
+    summary: 'Create an account; 2FA is enrolled at the first login',
     access: ['securityAdministrator'],
     body: Type.Object(
       {
@@ -93,17 +98,17 @@ export const ACCOUNTS_API = {
     response: AccountView,
   },
   'PATCH /api/accounts/:accountId': {
-    summary: 'Change an account',
+    summary: 'Update an account',
     access: ['securityAdministrator'],
     params: accountParams,
     body: Type.Object(
       {
-        revision: Type.Integer({ minimum: 1, description: 'Give the revision that you have seen.' }),
+        revision: Type.Integer({ minimum: 1, description: 'Enter the revision that you last read.' }),
         ...Type.Partial(Type.Object(accountFields)).properties,
-        isDisabled: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
+        isDisabled: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
         password: Type.Optional(newPassword),
         /** Enrolled anew at the next login. */
-        resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
+        resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
       },
       strict,
     ),
@@ -116,55 +121,59 @@ export const ACCOUNTS_API = {
     response: Done,
   },
   'POST /api/accounts/:accountId/key': {
-    summary: 'A new key for a program, shown once; the one before ends',
+    summary: 'Create an API key; it is shown once and replaces the previous key',
     access: ['securityAdministrator'],
     params: accountParams,
     response: Type.Object({ key: Type.String() }),
   },
   'DELETE /api/accounts/:accountId/key': {
-    summary: 'End the key of a program',
+    summary: 'Revoke an API key',
     access: ['securityAdministrator'],
     params: accountParams,
     response: Done,
   },
   'GET /api/approvals': {
-    summary: 'What waits for a second person, and what was decided, the latest first',
+    summary: 'List pending and decided approval requests, newest first',
     access: APPROVAL_READERS,
     query: pageQuery,
     response: Type.Array(ApprovalView),
   },
   'POST /api/approvals': {
-    summary: 'Ask for the approval of a second person',
+    summary: 'Request approval from a second person',
     access: SECOND_PERSONS,
     body: Type.Object(
       {
         kind: Type.Enum(APPROVAL_KINDS, { description: `Use ${APPROVAL_KINDS.join(' or ')}.` }),
         /** Of what is carried out by itself: the id of what it is done to. */
-        subject: text(200, 'Say what shall be done, at most 200 characters.'),
-        reason: text(500, 'Say why, at most 500 characters.'),
-        hours: Type.Integer({ minimum: 1, maximum: 168, description: 'Give whole hours from 1 to 168.' }),
+        subject: text(200, 'Describe the requested action in at most 200 characters.'),
+        reason: text(500, 'Enter a reason of at most 500 characters.'),
+        hours: Type.Integer({
+          minimum: 1,
+          maximum: 168,
+          description: 'Enter a whole number of hours from 1 to 168.',
+        }),
       },
       strict,
     ),
     response: ApprovalView,
   },
   'POST /api/approvals/:approvalId/decision': {
-    summary: 'Approve or refuse what somebody else asks for, or withdraw what you have asked for',
+    summary: "Approve or refuse another user's request, or withdraw your own",
     access: SECOND_PERSONS,
-    params: Type.Object({ approvalId: text(40, 'Give the id of an approval.') }, strict),
+    params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
     body: Type.Object(
       {
         decision: Type.Enum(['approve', 'refuse', 'withdraw'], {
           description: 'Use "approve", "refuse" or "withdraw".',
         }),
-        note: Type.Optional(text(500, 'Give a note of at most 500 characters.', 0)),
+        note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
       },
       strict,
     ),
     response: ApprovalView,
   },
   'GET /api/audit': {
-    summary: 'What people have done at the panel, the latest first',
+    summary: 'List audit log entries, newest first',
     access: ['auditAdministrator', 'auditor', 'complianceOfficer'],
     query: auditQuery,
     response: frozen(Type.Array(AuditEntryView)),

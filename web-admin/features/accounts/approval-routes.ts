@@ -24,10 +24,10 @@ import type { RouteBook, RouteParts } from '../../http/route-registry.js';
 const HOUR_MS = 3_600_000;
 
 const REFUSALS: Readonly<Record<ApprovalRefusal, string>> = {
-  samePerson: 'whoever asks cannot approve or refuse it',
-  notRequester: 'only whoever asked can withdraw it',
-  decided: 'it is decided already',
-  expired: 'its time is over',
+  samePerson: 'the requester cannot approve or refuse the request',
+  notRequester: 'only the requester can withdraw the request',
+  decided: 'the request has already been decided',
+  expired: 'the request has expired',
 };
 const AUDITED = {
   approve: 'approvalGiven',

@@ -101,7 +101,7 @@ export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): voi
     refuseCombination(fields.roles);
     const by = session.account.accountId;
     if (password === undefined && !isProgram(fields.roles))
-      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'none was given' });
+      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'no password was provided' });
     const secret =
       password === undefined
         ? {}

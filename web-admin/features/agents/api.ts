@@ -7,19 +7,22 @@ import { Done, strict, text, type Endpoint } from '../../http/endpoint.js';
 const AT_SEATS = ['callTaker', 'supervisor', 'dutyManager'] as const;
 
 const ids = (what: string) =>
-  Type.Array(text(64, `Give the id of a ${what}.`), {
+  Type.Array(text(64, `Enter a ${what} ID.`), {
     maxItems: 200,
     uniqueItems: true,
-    description: `List ids of ${what}s.`,
+    description: `List ${what} IDs.`,
   });
-const code = Type.String({ pattern: '^\\d{0,16}$', description: 'Give a number of the list, or nothing.' });
-const pin = Type.String({ pattern: '^\\d{4,16}$', description: 'Give a PIN of 4 to 16 digits.' });
-const seatId = text(64, 'Give the id of a seat.');
+const code = Type.String({
+  pattern: '^\\d{0,16}$',
+  description: 'Enter a code from the list, or leave it empty.',
+});
+const pin = Type.String({ pattern: '^\\d{4,16}$', description: 'Enter a PIN of 4 to 16 digits.' });
+const seatId = text(64, 'Enter a seat ID.');
 /** Without it, whatever is there is changed. */
-const revision = Type.Optional(text(64, 'Give the revision that you have seen, or leave it out.'));
+const revision = Type.Optional(text(64, 'Enter the revision that you last read, or leave it empty.'));
 const callTakerParams = Type.Object(
   {
-    callTakerId: Type.String({ pattern: '^\\d{1,16}$', description: 'Give 1 to 16 digits, such as 1001.' }),
+    callTakerId: Type.String({ pattern: '^\\d{1,16}$', description: 'Enter 1 to 16 digits, such as 1001.' }),
   },
   strict,
 );
@@ -32,24 +35,24 @@ const SeatCommand = Type.Union(
     Type.Object({ kind: Type.Literal('notReady'), reason: code }, strict),
     Type.Object({ kind: Type.Literal('disposition'), code }, strict),
   ],
-  { description: 'Give a command such as {"kind": "ready"}.' },
+  { description: 'Enter a command such as {"kind": "ready"}.' },
 );
 
 export const PEOPLE_API = {
   'POST /api/people/call-takers/:callTakerId': {
-    summary: 'Add or change a call-taker; without a PIN the one from before stays',
+    summary: 'Create or update an agent; omit the PIN to keep the current one',
     access: RUNS_SITE,
     params: callTakerParams,
     body: Type.Object(
       {
-        name: text(64, 'Give a name of at most 64 characters.'),
+        name: text(64, 'Enter a name of at most 64 characters.'),
         pin: Type.Optional(pin),
         departments: ids('department'),
         skills: ids('skill'),
         language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
         revision,
         /** Refused when there is one with the number already. */
-        isNew: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
+        isNew: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
         /** Who is logged in by it in the panel has the seat page of this call-taker. */
         account: CallTakerSchema.properties.account,
       },
@@ -58,20 +61,20 @@ export const PEOPLE_API = {
     response: Done,
   },
   'DELETE /api/people/call-takers/:callTakerId': {
-    summary: 'Remove a call-taker; a call goes on to its end',
+    summary: 'Delete an agent; a call in progress is not interrupted',
     access: RUNS_SITE,
     params: callTakerParams,
     response: Done,
   },
   'POST /api/people/seats/:seatId': {
-    summary: 'What a seat is for',
+    summary: 'Update the assignments of a seat',
     access: RUNS_SITE,
     params: Type.Object({ seatId }, strict),
     body: Type.Object(
       {
         departments: ids('department'),
         skills: ids('skill'),
-        takesEmergencies: Type.Boolean({ description: 'Write true or false.' }),
+        takesEmergencies: Type.Boolean({ description: 'Use true or false.' }),
         revision,
       },
       strict,
@@ -79,7 +82,7 @@ export const PEOPLE_API = {
     response: Done,
   },
   'POST /api/seat': {
-    summary: 'What the call-taker who is logged in would dial at the phone',
+    summary: 'Run a feature-code command for the logged-in agent',
     access: AT_SEATS,
     body: SeatCommand,
     response: Type.Object({ outcome: Type.String() }),

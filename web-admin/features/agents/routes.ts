@@ -68,13 +68,12 @@ export function addPeopleRoutes(book: RouteBook, parts: RouteParts): void {
   /** @throws PANEL_NOT_FOUND for an account that is no call-taker's, or one who sits nowhere */
   const order = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
     const own = findCallTaker(live.directory, account);
-    if (own === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'call-taker with the account', id: account });
+    if (own === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
     const seat =
       command.kind === 'login'
         ? command.seatId
         : findOwnSeat(live.directory, live.picture(), account)?.seatId;
-    if (seat === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of call-taker', id: own.id });
+    if (seat === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
     // At the phone one sees whom one replaces; from here one person could log out all the others.
     if (command.kind === 'login' && isWorkedAt(live.picture(), seat, own.id)) return { outcome: 'seatTaken' };
     const numbers = numbersOf(command, own.id);

@@ -12,43 +12,47 @@ const CALLS = [
   'integration',
 ] as const;
 
-const wallMs = Type.Integer({ minimum: 0, description: 'Give ms of the wall clock.' });
+const wallMs = Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' });
 const callFilter = {
   from: wallMs,
   to: wallMs,
   number: Type.Optional(
     Type.String({
       pattern: '^\\+?[\\d ()./-]{1,32}$',
-      description: 'Give digits that the number contains.',
+      description: 'Enter part of the phone number.',
     }),
   ),
-  department: Type.Optional(text(64, 'Give the id of a department.')),
-  emergency: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
-  open: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
+  department: Type.Optional(text(64, 'Enter a department ID.')),
+  emergency: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+  open: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
 };
-const callParams = Type.Object({ callId: text(40, 'Give the id of a call.') }, strict);
+const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
 
 const CallRecordView = Type.Object({
   callId: Type.String(),
-  node: Type.String({ description: 'That had the call last.' }),
-  generation: Type.Number({ description: 'Of the service address that had the call.' }),
+  node: Type.String({ description: 'Node that last handled the call.' }),
+  generation: Type.Number({
+    description: 'Ownership generation of the service address that handled the call.',
+  }),
   direction: Type.String({ description: 'inbound, internal or outbound' }),
-  caller: Type.String({ description: 'A number or a seat; empty when it is withheld.' }),
+  caller: Type.String({ description: "Caller's number or seat; empty if withheld." }),
   dialled: Type.String(),
   department: nullable(Type.String()),
   priority: Type.Number(),
   isEmergency: Type.Boolean(),
-  openedWallMs: Type.Number({ description: 'Of the first INVITE, ms of the wall clock as all times.' }),
+  openedWallMs: Type.Number({
+    description: 'Time of the first INVITE. All times are Unix times in milliseconds.',
+  }),
   answeredWallMs: nullable(Type.Number()),
-  endedWallMs: nullable(Type.Number({ description: 'Null: it goes on.' })),
+  endedWallMs: nullable(Type.Number({ description: 'Null while the call is in progress.' })),
   waitedMs: nullable(Type.Number()),
   talkedMs: nullable(Type.Number()),
   seat: nullable(Type.String()),
   callTaker: nullable(Type.String()),
   endReason: nullable(Type.String()),
-  recording: nullable(Type.Boolean({ description: 'Null: nobody knows whether it is recorded.' })),
-  mos: nullable(Type.Number({ description: '1.0 to 5.0 of the worse leg.' })),
-  disposition: nullable(Type.String({ description: 'What it was about, as the call-taker wrote it up.' })),
+  recording: nullable(Type.Boolean({ description: 'Whether the call is recorded; null if unknown.' })),
+  mos: nullable(Type.Number({ description: 'MOS of the worse leg, from 1.0 to 5.0.' })),
+  disposition: nullable(Type.String({ description: 'Disposition code entered by the agent.' })),
 });
 
 const CallHistoryView = frozen(
@@ -61,17 +65,17 @@ const CallHistoryView = frozen(
         node: Type.String(),
         wallMs: Type.Number(),
       }),
-      { description: 'Of all nodes that had the call, by time.' },
+      { description: 'Events from all nodes that handled the call, in time order.' },
     ),
     triggers: Type.Array(
       Type.Object({
         triggerId: Type.String(),
         callId: Type.String(),
         input: Type.String({ description: 'number, key, text or hotKey' }),
-        word: Type.String({ description: 'The key, the number, or the word that matched.' }),
-        source: Type.String({ description: 'A person, or a recogniser by its name.' }),
+        word: Type.String({ description: 'The DTMF digit, number or keyword that matched.' }),
+        source: Type.String({ description: 'The user or speech recogniser that supplied the input.' }),
         confidence: Type.Number({ description: '0 to 1' }),
-        reason: Type.String({ description: 'The rule that decided.' }),
+        reason: Type.String({ description: 'The rule that matched.' }),
         outcome: Type.String(),
         node: Type.String(),
         wallMs: Type.Number(),
@@ -95,7 +99,9 @@ export const ComplaintAnswer = frozen(
     }),
     outcome: Type.String(),
     departmentId: Type.Optional(
-      Type.String({ description: 'Which has the call now; a node of another release does not say so.' }),
+      Type.String({
+        description: 'Department that now has the call; a node running another release may omit it.',
+      }),
     ),
   }),
 );
@@ -105,24 +111,35 @@ const TestCallView = Type.Object({
   number: Type.String(),
   trunkId: Type.String(),
   outcome: Type.Optional(Type.String()),
-  status: Type.Optional(Type.Number({ description: 'SIP status that ended it; absent: it was answered.' })),
-  returnedMs: Type.Optional(Type.Number({ description: 'From the INVITE to its return.' })),
+  status: Type.Optional(
+    Type.Number({ description: 'SIP status that ended the call; absent if it was answered.' }),
+  ),
+  returnedMs: Type.Optional(
+    Type.Number({
+      description: 'Time from sending the INVITE until the call arrived back, in milliseconds.',
+    }),
+  ),
   atWallMs: Type.Optional(Type.Number()),
   failuresInARow: Type.Integer(),
-  dueWallMs: Type.Number({ description: 'Of the next one: not sooner.' }),
+  dueWallMs: Type.Number({ description: 'Earliest time of the next test call.' }),
 });
 
 export const CALLS_API = {
   // By a body, because a number that is looked for is a patient's, and addresses are kept in too many places.
   'POST /api/calls/search': {
-    summary: 'Records of calls, the latest first',
+    summary: 'Search CDRs, newest first',
     access: CALLS,
     body: Type.Object(
       {
         ...callFilter,
         beforeMs: Type.Optional(wallMs),
-        beforeId: Type.Optional(text(40, 'Give the id of a call.')),
-        limit: Type.Integer({ minimum: 1, maximum: 500, default: 100, description: 'Give 1 to 500.' }),
+        beforeId: Type.Optional(text(40, 'Enter a call ID.')),
+        limit: Type.Integer({
+          minimum: 1,
+          maximum: 500,
+          default: 100,
+          description: 'Enter a number from 1 to 500.',
+        }),
       },
       strict,
     ),
@@ -130,33 +147,32 @@ export const CALLS_API = {
     isPassedOn: true,
   },
   'POST /api/calls/csv': {
-    summary: 'Records of calls for a spreadsheet',
+    summary: 'Export CDRs as CSV',
     access: CALLS,
     body: Type.Object(callFilter, strict),
     response: Type.String(),
     produces: 'text/csv',
   },
   'GET /api/calls/:callId': {
-    summary: 'One call with its steps',
+    summary: 'Get a CDR with its events',
     access: CALLS,
     params: callParams,
     response: CallHistoryView,
     isPassedOn: true,
   },
   'POST /api/calls/:callId/complaint': {
-    summary:
-      'What the caller complains of, as somebody types it or a program hears it; words of the rules act on it',
+    summary: "Submit the caller's symptoms, typed or from speech recognition, to the keyword rules",
     access: ['dutyManager', 'supervisor', 'callTaker', 'integration'],
     params: callParams,
     body: Type.Object(
       {
-        text: text(500, 'Type what the caller says, at most 500 characters.'),
+        text: text(500, 'Enter what the caller says, in at most 500 characters.'),
         /** Of a program that recognises speech. */
         confidence: Type.Optional(
           Type.Number({
             minimum: 0,
             maximum: 1,
-            description: 'Give how certain a recogniser is, from 0 to 1, or leave it out.',
+            description: 'Enter the recognition confidence from 0 to 1, or leave it empty.',
           }),
         ),
       },
@@ -166,29 +182,29 @@ export const CALLS_API = {
     isPassedOn: true,
   },
   'POST /api/calls/:callId/emergency/undo': {
-    summary: 'An emergency that is none, or a caller whom a key or a word has moved for nothing',
+    summary: 'Undo an emergency escalation, or a transfer triggered by a DTMF digit or keyword',
     access: ['dutyManager', 'supervisor', 'callTaker'],
     params: callParams,
     response: Type.Object({ isUndone: Type.Boolean() }),
     isPassedOn: true,
   },
   'POST /api/calls/:callId/callback/end': {
-    summary: 'Somebody takes care of a caller who waits to be called back: he is not called any more',
+    summary: 'Mark a callback request as handled and cancel further attempts',
     access: ['dutyManager', 'supervisor', 'callTaker'],
     params: callParams,
     response: Type.Object({ isEnded: Type.Boolean() }),
     isPassedOn: true,
   },
   'POST /api/test-calls': {
-    summary: 'Call an emergency number of the house over a trunk now, as a test',
+    summary: "Place a test call to one of the hospital's emergency numbers over a trunk",
     access: RUNS_SITE,
     body: Type.Object(
       {
         number: Type.String({
           pattern: '^\\+\\d{3,20}$',
-          description: 'Give a number of the list of test calls.',
+          description: 'Enter one of the configured test call numbers.',
         }),
-        trunk: text(64, 'Give the id of a trunk.'),
+        trunk: text(64, 'Enter a trunk ID.'),
       },
       strict,
     ),

@@ -7,7 +7,7 @@ const FORMULA = /^[=+\-@\t\r]/;
 const BOM = '\ufeff';
 
 const CUT =
-  '还有更早的通话未导出，请缩短时间范围。 There are older calls that are not in this file: choose fewer days.';
+  '还有更早的通话未导出，请缩短时间范围。 Older calls were not exported: choose a shorter date range.';
 
 function cell(value: string | number | boolean | null): string {
   const text = value === null ? '' : String(value);

@@ -5,7 +5,7 @@ import { frozen, nullable, strict } from '../../http/endpoint.js';
 export const version = Type.Integer({
   minimum: 1,
   maximum: 1e9,
-  description: 'Give the number of a version.',
+  description: 'Enter a version number.',
 });
 
 /** Whoever activates a version says which one he has seen active: two people do not overwrite each other's. */
@@ -15,7 +15,7 @@ export const insteadOf = Type.Object(
       Type.Integer({
         minimum: 0,
         maximum: 1e9,
-        description: 'Give the number of the version that is active, 0 for none, or leave it out.',
+        description: 'Enter the active version number (0 if there is none), or leave it empty.',
       }),
     ),
   },
@@ -26,14 +26,14 @@ export const VersionView = frozen(
   Type.Object({
     kind: Type.String(),
     version: Type.Integer(),
-    sha256: Type.String({ description: 'Of its text, in hexadecimal.' }),
+    sha256: Type.String({ description: 'SHA-256 of the config text, in hexadecimal.' }),
     createdBy: Type.String(),
     createdWallMs: Type.Number(),
     isActive: Type.Boolean(),
     activatedBy: nullable(Type.String()),
-    activatedWallMs: nullable(Type.Number({ description: 'The last time.' })),
+    activatedWallMs: nullable(Type.Number({ description: 'Time of the most recent activation.' })),
     isRolledBack: Type.Boolean({
-      description: 'Somebody went back from it, and nobody has activated it since.',
+      description: 'The version was rolled back and has not been activated since.',
     }),
   }),
 );
@@ -42,25 +42,29 @@ export type VersionView = Static<typeof VersionView>;
 /** By which version the node that answers goes. */
 const acceptedOf = <S extends TSchema>(document: S) =>
   Type.Object({
-    version: Type.Integer({ description: '0: as the node was set up.' }),
+    version: Type.Integer({
+      description: 'Version number; 0 is the config that the node was installed with.',
+    }),
     sha256: Type.String(),
     acceptedWallMs: Type.Number(),
     document,
     refused: nullable(
       Type.Object(
         { version: Type.Integer(), problem: Type.String() },
-        { description: 'A version that is active and does not fit this node.' },
+        { description: 'An active version that this node rejected as incompatible.' },
       ),
     ),
-    isFollowing: Type.Boolean({ description: 'The store was there when it was last asked.' }),
+    isFollowing: Type.Boolean({ description: 'The store was reachable at the last poll.' }),
   });
 
 /** All that there is of a document, and what counts at the node that answers. */
 export const versionsOf = <S extends TSchema>(document: S) =>
   frozen(
     Type.Object({
-      isEditable: Type.Boolean({ description: 'False: call control is of another release than the panel.' }),
+      isEditable: Type.Boolean({
+        description: 'False if call control and the panel run different releases.',
+      }),
       status: Type.Optional(acceptedOf(document)),
-      versions: Type.Optional(Type.Array(VersionView, { description: 'The latest first.' })),
+      versions: Type.Optional(Type.Array(VersionView, { description: 'Newest first.' })),
     }),
   );

@@ -17,7 +17,7 @@ function orderOf({ orders, identity }: RouteParts, method: string, action: strin
       .ask('calls', method, { ...params, by: account.name })
       .catch((error: unknown) => {
         const isOutrun = isOperatingError(error, 'CONFIG_CHANGED_MEANWHILE');
-        throw isOutrun ? panelErrors.PANEL_CHANGED_MEANWHILE({ what: 'what is active' }) : error;
+        throw isOutrun ? panelErrors.PANEL_CHANGED_MEANWHILE({ what: 'the active version' }) : error;
       });
     const { version } = outcome as DocumentVersion;
     identity.audit(account.accountId, action, String(version), 'done', {});

@@ -4,15 +4,20 @@ import { Done, strict, text, whole, type Endpoint } from '../../http/endpoint.js
 
 const name = Type.String({
   pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',
-  description: 'Give 2 to 32 letters, digits, ".", "_" or "-", beginning with a letter or digit.',
+  description: 'Enter 2 to 32 letters, digits, ".", "_" or "-", starting with a letter or digit.',
 });
-export const newPassword = text(128, 'Give a password of 12 to 128 characters.', 12);
+export const newPassword = text(128, 'Enter a password of 12 to 128 characters.', 12);
 const totpCode = Type.String({
   pattern: '^\\d{6}$',
-  description: 'Give the six digits that the authenticator shows now.',
+  description: 'Enter the six-digit code from your authenticator app.',
 });
 const passkeyAnswer = Type.Object(
-  { response: Type.Unsafe<object>({ type: 'object', description: 'Send what the browser has made.' }) },
+  {
+    response: Type.Unsafe<object>({
+      type: 'object',
+      description: 'Send the WebAuthn response from the browser.',
+    }),
+  },
   strict,
 );
 
@@ -53,24 +58,24 @@ export const SessionView = Type.Object({
 export type SessionView = Static<typeof SessionView>;
 
 export const SESSION_API = {
-  'GET /api/session': { summary: 'Who is logged in here', access: 'public', response: SessionView },
+  'GET /api/session': { summary: 'Get the current session', access: 'public', response: SessionView },
   'POST /api/session': {
-    summary: 'Name and password',
+    summary: 'Log in with username and password',
     access: 'public',
     body: Type.Object(
-      { name: text(64, 'Give your name.'), password: text(128, 'Give your password.') },
+      { name: text(64, 'Enter your username.'), password: text(128, 'Enter your password.') },
       strict,
     ),
     response: SessionView,
   },
   'POST /api/session/first': {
-    summary: 'The first account, by the one-time code of the site',
+    summary: "Create the first account with the site's one-time code",
     access: 'public',
     body: Type.Object(
       {
-        code: text(40, 'Give the code that every node prints at its start.'),
+        code: text(40, 'Enter the one-time code that every node prints at start-up.'),
         name,
-        displayName: text(64, 'Give the name that others see, at most 64 characters.'),
+        displayName: text(64, 'Enter a display name of at most 64 characters.'),
         password: newPassword,
       },
       strict,
@@ -78,19 +83,19 @@ export const SESSION_API = {
     response: SessionView,
   },
   'POST /api/session/house': {
-    summary: 'Where the sign-in page of the hospital is (OpenID Connect)',
+    summary: 'Start single sign-on and get the authorisation URL (OpenID Connect)',
     access: 'public',
     response: Type.Object({ url: Type.String() }),
   },
   'POST /api/session/house/answer': {
-    summary: 'What the sign-in page of the hospital has sent the browser back with',
+    summary: "Complete single sign-on with the provider's redirect",
     access: 'public',
     body: Type.Object(
       {
         query: Type.String({
           pattern: '^\\?[!-~]+$',
           maxLength: 4096,
-          description: 'Send the query of the address that the browser came back to, beginning with "?".',
+          description: 'Send the query string of the redirect URL, starting with "?".',
         }),
       },
       strict,
@@ -98,50 +103,47 @@ export const SESSION_API = {
     response: SessionView,
   },
   'DELETE /api/session/second': {
-    summary: 'Back to name and password: somebody else logs in',
+    summary: 'Cancel the pending 2FA step and return to the login form',
     access: 'second',
     response: Done,
   },
   'POST /api/session/totp/enrol': {
-    summary: 'A new key for an authenticator',
+    summary: 'Create a TOTP secret for enrolment',
     access: 'second',
     response: Type.Object({ key: Type.String(), uri: Type.String() }),
   },
   'POST /api/session/totp': {
-    summary: 'The code of an authenticator',
+    summary: 'Verify a TOTP code',
     access: 'second',
     body: Type.Object({ code: totpCode }, strict),
     response: SessionView,
   },
   'POST /api/session/passkey/options': {
-    summary: 'What the browser needs to use a passkey',
+    summary: 'Get the options for passkey authentication',
     access: 'second',
     response: whole<object>(),
   },
   'POST /api/session/passkey': {
-    summary: 'The answer of a passkey',
+    summary: 'Verify a passkey response',
     access: 'second',
     body: passkeyAnswer,
     response: SessionView,
   },
-  'POST /api/session/renew': { summary: 'Somebody is still there', access: 'anyone', response: SessionView },
+  'POST /api/session/renew': { summary: 'Keep the session alive', access: 'anyone', response: SessionView },
   'DELETE /api/session': { summary: 'Log out', access: 'anyone', response: Done },
   'DELETE /api/session/others': {
-    summary: 'End all other sessions of the own account',
+    summary: 'End all other sessions of your account',
     access: 'anyone',
     response: Done,
   },
   'POST /api/session/password': {
-    summary: 'Change the own password; all other sessions of the account end',
+    summary: 'Change your password and end your other sessions',
     access: 'anyone',
-    body: Type.Object(
-      { old: text(128, 'Give the password that you have now.'), password: newPassword },
-      strict,
-    ),
+    body: Type.Object({ old: text(128, 'Enter your current password.'), password: newPassword }, strict),
     response: Done,
   },
   'POST /api/passkeys/options': {
-    summary: 'What the browser needs to make a passkey',
+    summary: 'Get the options for passkey registration',
     access: 'owner',
     response: whole<object>(),
   },
@@ -149,16 +151,16 @@ export const SESSION_API = {
     summary: 'Add a passkey',
     access: 'owner',
     body: Type.Object(
-      { name: text(40, 'Give the passkey a name.'), response: passkeyAnswer.properties.response },
+      { name: text(40, 'Enter a name for the passkey.'), response: passkeyAnswer.properties.response },
       strict,
     ),
     response: Done,
   },
   // By a body: what names a passkey may be longer than a part of an address.
   'POST /api/passkeys/remove': {
-    summary: 'Remove a passkey that is lost or not used any more',
+    summary: 'Remove a passkey',
     access: 'owner',
-    body: Type.Object({ id: text(2000, 'Give the id of a passkey of the account.') }, strict),
+    body: Type.Object({ id: text(2000, "Enter the ID of one of the account's passkeys.") }, strict),
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -17,54 +17,55 @@ import {
 
 export const SITE_API = {
   'GET /api/status': {
-    summary: 'How this node is, without calls or people',
+    summary: "Get this node's status, without call or staff data",
     access: 'public',
     response: PanelStatusView,
   },
   'GET /healthz': {
-    summary: 'Whether the panel answers',
+    summary: 'Check that the panel is responding',
     access: 'public',
     response: Type.Object({ ok: Type.Boolean(), node: Type.String() }),
   },
   'GET /api/live': {
-    summary: 'The site as it is now',
+    summary: 'Get a site snapshot',
     access: WATCHERS,
     response: LivePictureView,
     isPassedOn: true,
   },
   'GET /api/stream': {
-    summary: 'The site as it is, all the time (server-sent events)',
+    summary: 'Stream site snapshots (server-sent events)',
     access: WATCHERS,
     response: Type.String(),
     produces: 'text/event-stream',
   },
   'GET /api/directory': {
-    summary: 'Departments, seats, call-takers, trunks; for a wall board without seats, people and trunks',
+    summary:
+      'List departments, seats, agents and trunks; a wallboard account gets no seats, agents or trunks',
     access: WATCHERS,
     response: DirectoryView,
     isPassedOn: true,
   },
   'POST /api/addresses/:home/move': {
-    summary: 'Move the service address of a node to its partner, without losing a packet',
+    summary: "Move a node's service address to its partner without packet loss",
     access: ['operations', 'systemAdministrator'],
-    params: Type.Object({ home: text(8, 'Give the node whose address it is.') }, strict),
+    params: Type.Object({ home: text(8, 'Enter the home node of the address.') }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/drain': {
-    summary: 'Take no new calls at a node but emergencies, or take them again',
+    summary: 'Drain a node (it accepts only emergency calls) or end the drain',
     access: ['operations', 'systemAdministrator'],
-    params: Type.Object({ node: text(8, 'Give the id of a node.') }, strict),
+    params: Type.Object({ node: text(8, 'Enter a node ID.') }, strict),
     body: Type.Object({ isDraining: Type.Boolean({ description: 'Use true or false.' }) }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/services/:service/restart': {
-    summary: 'Restart a service of a node; calls go on',
+    summary: 'Restart a service on a node; calls continue',
     access: ['operations', 'systemAdministrator'],
     params: Type.Object(
       {
-        node: text(8, 'Give the id of a node.'),
+        node: text(8, 'Enter a node ID.'),
         service: Type.Enum([...RESTARTABLE], {
-          description: `Give one of ${RESTARTABLE.join(', ')}.`,
+          description: `Use one of ${RESTARTABLE.join(', ')}.`,
         }),
       },
       strict,
@@ -72,19 +73,19 @@ export const SITE_API = {
     response: Done,
   },
   'GET /api/peer/snapshot': {
-    summary: 'This node, for the panels of the others',
+    summary: "Get this node's snapshot (node to node)",
     access: 'peer',
     response: whole<NodeSnapshot>(),
     isPassedOn: true,
   },
   'POST /api/peer/order': {
-    summary: 'An order for this node, from the panel of another',
+    summary: 'Execute a command on this node (node to node)',
     access: 'peer',
     bodyBytesMax: DOCUMENT_BYTES_MAX,
     body: Type.Object(
       {
         service: Type.Enum(['calls', 'node']),
-        method: text(40, 'Give the method.'),
+        method: text(40, 'Enter the method name.'),
         params: Type.Unsafe<Readonly<Record<string, unknown>>>({
           type: 'object',
           additionalProperties: true,

@@ -120,7 +120,7 @@ function addLive(book: RouteBook, parts: RouteParts): void {
   book.add('POST /api/peer/order', async ({ body }) => {
     const service = body.service;
     if (!PEER_ORDERS[service].has(body.method))
-      throw panelErrors.PANEL_BAD_REQUEST({ problem: `no node orders "${body.method}" of another` });
+      throw panelErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
     return { result: await orders.ask(service, body.method, body.params) };
   });
 }

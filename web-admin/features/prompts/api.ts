@@ -17,8 +17,8 @@ export type PromptView = Static<typeof PromptView>;
 
 const params = Type.Object(
   {
-    language: Type.String({ pattern: '^[A-Za-z-]{2,10}$', description: 'Give a language or "music".' }),
-    name: Type.String({ pattern: '^[A-Za-z0-9-]{1,64}$', description: 'Give the name of a prompt.' }),
+    language: Type.String({ pattern: '^[A-Za-z-]{2,10}$', description: 'Enter a language or "music".' }),
+    name: Type.String({ pattern: '^[A-Za-z0-9-]{1,64}$', description: 'Enter a prompt name.' }),
   },
   strict,
 );
@@ -26,16 +26,16 @@ const params = Type.Object(
 const WAV_BYTES_MAX = 1_921_000;
 
 export const PROMPTS_API = {
-  'GET /api/prompts': { summary: 'What callers hear', access: VIEWERS, response: Type.Array(PromptView) },
+  'GET /api/prompts': { summary: 'List prompts', access: VIEWERS, response: Type.Array(PromptView) },
   'GET /api/prompts/:language/:name': {
-    summary: 'One prompt as WAV, as it is heard now',
+    summary: 'Download the active audio of a prompt as WAV',
     access: VIEWERS,
     params,
     response: Type.String(),
     produces: 'audio/wav',
   },
   'POST /api/prompts/:language/:name': {
-    summary: 'Let a recording be heard in place of a prompt: WAV, 8 kHz, one channel, 16 bit, at most 120 s',
+    summary: 'Replace a prompt with a custom recording: WAV, 8 kHz, mono, 16-bit, at most 120 s',
     access: RUNS_SITE,
     params,
     consumes: 'audio/wav',
@@ -44,16 +44,21 @@ export const PROMPTS_API = {
     response: Done,
   },
   'DELETE /api/prompts/:language/:name': {
-    summary: 'Let the built-in prompt be heard again',
+    summary: 'Restore the built-in prompt',
     access: RUNS_SITE,
     params,
     response: Done,
   },
   'GET /api/peer/recordings/:sha256': {
-    summary: 'A recording, for the panel of another node',
+    summary: 'Download a custom recording (node to node)',
     access: 'peer',
     params: Type.Object(
-      { sha256: Type.String({ pattern: '^[0-9a-f]{64}$', description: 'Give the SHA-256 in hexadecimal.' }) },
+      {
+        sha256: Type.String({
+          pattern: '^[0-9a-f]{64}$',
+          description: 'Enter the SHA-256 hash in hexadecimal.',
+        }),
+      },
       strict,
     ),
     response: Type.Object({ base64: Type.String() }),

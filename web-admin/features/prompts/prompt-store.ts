@@ -126,7 +126,7 @@ export class PromptBook implements PromptsPort {
         this.#trouble.end();
       } catch (error) {
         if (this.#trouble.isDue())
-          this.#options.log.warn({ err: error }, 'recordings of prompts are not followed');
+          this.#options.log.warn({ err: error }, 'cannot synchronise custom prompt recordings');
         this.#isFailing = true;
       }
     });
@@ -176,7 +176,7 @@ export class PromptBook implements PromptsPort {
     if (JSON.stringify(index) !== JSON.stringify(this.#index)) {
       await folder.writeIndex(index);
       this.#index = index;
-      log.info({ recordings: Object.keys(index).length }, 'callers hear these recordings from now on');
+      log.info({ recordings: Object.keys(index).length }, 'custom prompt recordings updated');
     }
     await this.#tidy(here);
   }

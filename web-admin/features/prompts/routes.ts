@@ -11,7 +11,7 @@ export function addPromptRoutes(book: RouteBook, { prompts, identity }: RoutePar
   });
   book.add('POST /api/prompts/:language/:name', async ({ params, body, session }) => {
     // JSON is understood everywhere, and no sound.
-    if (!Buffer.isBuffer(body)) throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is no audio/wav' });
+    if (!Buffer.isBuffer(body)) throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not audio/wav' });
     const { accountId, name } = session.account;
     await prompts.replace(params, body, name);
     identity.audit(accountId, 'promptReplaced', `${params.language}/${params.name}`, 'done', {});

@@ -6,7 +6,7 @@ import { DOCUMENT_BYTES_MAX, frozen, nullable, strict, type Endpoint } from '../
 import { insteadOf, version, versionsOf, VersionView } from '../config-versions/api.js';
 
 /** A document and who brings it; the check of its content, with path and fix, is call control's. */
-const document = Type.Unsafe<object>({ type: 'object', description: 'Give a routing document.' });
+const document = Type.Unsafe<object>({ type: 'object', description: 'Provide a routing config.' });
 
 const RoutingAnswer = versionsOf(RoutingDocumentSchema);
 export type RoutingAnswer = Static<typeof RoutingAnswer>;
@@ -25,7 +25,7 @@ const RouteView = Type.Object({
 });
 const move = { from: Type.String(), to: Type.String(), calls: Type.Integer() };
 const emergenciesLost = Type.Array(Type.String(), {
-  description: 'Calls that are emergencies now and would be none: to be looked at by a person.',
+  description: 'Emergency calls that would lose their priority; review them before activating.',
 });
 
 const DryRunView = frozen(
@@ -34,15 +34,15 @@ const DryRunView = frozen(
     by: Type.String(),
     startedWallMs: Type.Number(),
     state: Type.Enum(['running', 'done', 'failed']),
-    share: Type.Number({ description: 'How much has been looked at, from 0 to 1.' }),
-    problem: nullable(Type.String({ description: 'Of `failed`: why.' })),
+    share: Type.Number({ description: 'Progress, from 0 to 1.' }),
+    problem: nullable(Type.String({ description: 'Reason for the failure if the state is `failed`.' })),
     report: Type.Object({
       calls: Type.Integer(),
       same: Type.Integer(),
       changed: Type.Array(Type.Object({ callId: Type.String(), before: RouteView, after: RouteView }), {
-        description: 'Examples, the latest first.',
+        description: 'Sample of changed calls, newest first.',
       }),
-      moves: Type.Array(Type.Object(move), { description: 'Most first.' }),
+      moves: Type.Array(Type.Object(move), { description: 'Sorted by count, highest first.' }),
       emergenciesLost,
     }),
     triggers: Type.Object(
@@ -52,20 +52,20 @@ const DryRunView = frozen(
         moves: Type.Array(Type.Object({ ...move, input: Type.String(), word: Type.String() })),
         emergenciesLost,
       },
-      { description: 'Keys and words that moved calls.' },
+      { description: 'DTMF digits and keywords that rerouted calls.' },
     ),
   }),
 );
 
 export const ROUTING_API = {
   'GET /api/routing': {
-    summary: 'The routing that is active, and all versions',
+    summary: 'Get the active routing config and its version history',
     access: [...RUNS_SITE, 'supervisor', 'auditor'],
     response: RoutingAnswer,
     isPassedOn: true,
   },
   'POST /api/routing/versions': {
-    summary: 'Propose a routing document',
+    summary: 'Propose a routing config',
     access: RUNS_SITE,
     bodyBytesMax: DOCUMENT_BYTES_MAX,
     body: Type.Object({ document }, strict),
@@ -73,20 +73,20 @@ export const ROUTING_API = {
     isPassedOn: true,
   },
   'POST /api/routing/versions/:version/dry-run': {
-    summary: 'Begin to look what a version would have changed for the calls of the last 30 days',
+    summary: 'Start a dry run of a version against the calls of the last 30 days',
     access: RUNS_SITE,
     params: Type.Object({ version }, strict),
     response: DryRunView,
     isPassedOn: true,
   },
   'GET /api/routing/dry-run': {
-    summary: 'How far the last dry run of this node is, and what it has found; null when there was none',
+    summary: "Get the progress and result of this node's last dry run; null if there was none",
     access: [...RUNS_SITE, 'supervisor', 'auditor'],
     response: Type.Object({ dryRun: nullable(DryRunView) }),
     isPassedOn: true,
   },
   'POST /api/routing/versions/:version/activate': {
-    summary: 'Activate a version; refused when somebody else has activated another one meanwhile',
+    summary: 'Activate a version; rejected if another user has activated a different one in the meantime',
     access: RUNS_SITE,
     params: Type.Object({ version }, strict),
     query: insteadOf,
@@ -94,7 +94,8 @@ export const ROUTING_API = {
     isPassedOn: true,
   },
   'POST /api/routing/roll-back': {
-    summary: 'Back to the version before; refused when somebody else has activated another one meanwhile',
+    summary:
+      'Roll back to the previous version; rejected if another user has activated a different one in the meantime',
     access: RUNS_SITE,
     query: insteadOf,
     response: VersionView,

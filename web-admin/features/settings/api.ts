@@ -8,7 +8,7 @@ import { insteadOf, version, versionsOf, VersionView } from '../config-versions/
 export const SettingsView = Type.Object({
   siteId: Type.String(),
   layout: Type.String(),
-  zone: Type.String({ description: "IANA name; the hospital's." }),
+  zone: Type.String({ description: "IANA name of the hospital's time zone." }),
   node: Type.String(),
   version: Type.String(),
   ports: Type.Record(Type.String(), Type.Integer()),
@@ -21,12 +21,12 @@ export type SettingsAnswer = Static<typeof SettingsAnswer>;
 
 export const SETTINGS_API = {
   'GET /api/settings': {
-    summary: 'What the site was set up with',
+    summary: "Get the site's installation settings",
     access: [...VIEWERS, 'wallBoard'],
     response: SettingsView,
   },
   'GET /api/settings/versions': {
-    summary: 'How callers are served: the settings that are active, and all versions',
+    summary: 'Get the active call-handling settings and their version history',
     access: [...RUNS_SITE, 'supervisor', 'auditor'],
     response: SettingsAnswer,
     isPassedOn: true,
@@ -38,7 +38,7 @@ export const SETTINGS_API = {
     body: Type.Object(
       {
         /** The check of its content, with path and fix, is call control's. */
-        document: Type.Unsafe<Settings>({ type: 'object', description: 'Give a settings document.' }),
+        document: Type.Unsafe<Settings>({ type: 'object', description: 'Provide a settings config.' }),
       },
       strict,
     ),
@@ -46,7 +46,7 @@ export const SETTINGS_API = {
     isPassedOn: true,
   },
   'POST /api/settings/versions/:version/activate': {
-    summary: 'Activate a version; refused when somebody else has activated another one meanwhile',
+    summary: 'Activate a version; rejected if another user has activated a different one in the meantime',
     access: RUNS_SITE,
     params: Type.Object({ version }, strict),
     query: insteadOf,
@@ -54,7 +54,8 @@ export const SETTINGS_API = {
     isPassedOn: true,
   },
   'POST /api/settings/roll-back': {
-    summary: 'Back to the version before; refused when somebody else has activated another one meanwhile',
+    summary:
+      'Roll back to the previous version; rejected if another user has activated a different one in the meantime',
     access: RUNS_SITE,
     query: insteadOf,
     response: VersionView,

@@ -141,7 +141,7 @@ spec('the fake clock', (it) => {
     assert.instance(await assertRejects(clock.advance(-1)), RangeError);
     assert.instance(await assertRejects(clock.advance(NaN)), RangeError);
     const first = clock.advance(1);
-    assert.match(String(await assertRejects(clock.advance(1))), 'advancing already');
+    assert.match(String(await assertRejects(clock.advance(1))), 'already advancing');
     await first;
     assert.is(clock.monotonicMs(), 1);
   });

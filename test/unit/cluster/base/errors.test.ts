@@ -52,7 +52,7 @@ spec('operating errors', (it) => {
 
   it('do not take inherited properties for details', () => {
     const errors = defineErrors({ ODD: { message: '{toString}', action: '', retryable: false } });
-    assert.throws(() => errors.ODD({}), /needs the detail "toString"/);
+    assert.throws(() => errors.ODD({}), /requires the detail "toString"/);
   });
 
   it('are told from other errors, and by code', () => {

@@ -110,7 +110,7 @@ spec('ids', (it) => {
 
   it('are refused for a name that is no node name', () => {
     for (const node of ['', 'A', 'node-a', 'ninechars', 'a b', 'ä', 'a\n']) {
-      assert.throws(() => sourceAt(new FakeClock(), node), /is no node name/);
+      assert.throws(() => sourceAt(new FakeClock(), node), /invalid node name/);
     }
   });
 });

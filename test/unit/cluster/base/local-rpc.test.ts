@@ -82,7 +82,7 @@ spec('local requests', (it) => {
   it('an unknown method is refused with those that exist, also one that every object has', async (t) => {
     const path = await serve(t, { status: () => 1 });
     for (const method of ['statsu', 'constructor']) {
-      await assertRejects(callRpc({ path, method, deadlineMs: 2000, clock }), /known are: status/);
+      await assertRejects(callRpc({ path, method, deadlineMs: 2000, clock }), /available methods: status/);
     }
   });
 
@@ -114,7 +114,7 @@ spec('local requests', (it) => {
   it('nobody there is an error that names the path', async () => {
     await assertRejects(
       callRpc({ path: '/nonexistent/x.sock', method: 'x', deadlineMs: 500, clock }),
-      /nobody answers at/,
+      /cannot connect to/,
     );
   });
 

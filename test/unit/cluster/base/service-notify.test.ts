@@ -285,18 +285,18 @@ spec('service notification that fails', (it) => {
       await heard.until(new RegExp(sentence));
     };
     await say('one');
-    await log.until(/was not notified/);
+    await log.until(/could not notify/);
     await say('two');
     writeFileSync(`${program}.works`, '');
     await say('three');
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
     // Sent only once "three" has got through.
     await say('four');
     rmSync(`${program}.works`);
     await say('five');
-    await log.until(/was not notified[^]*was not notified/);
+    await log.until(/could not notify[^]*could not notify/);
     await say('six');
-    assert.is(log.count(/was not notified/), 2);
+    assert.is(log.count(/could not notify/), 2);
   });
 
   it('goes on without the program', async (t) => {
@@ -307,7 +307,7 @@ spec('service notification that fails', (it) => {
     await log.until(/ENOENT/);
     notify.startWatchdog(() => Promise.resolve(true));
     await clock.advance(3 * INTERVAL_MS);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 
   it('goes on without file descriptors, and is heard again when there are some', async (t) => {
@@ -325,7 +325,7 @@ spec('service notification that fails', (it) => {
     restore();
     notify.status('two');
     await heard.until(/two/);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 });
 
@@ -384,7 +384,7 @@ spec('the watchdog', (it) => {
     await clock.advance(10 * INTERVAL_MS);
     assert.is(asked, 1);
     await assertNeverFed(notify, program);
-    assert.is(log.count(/does not answer/), 1);
+    assert.is(log.count(/liveness check timed out/), 1);
   });
 
   it('is not fed after stop, not even by a check that was under way', async (t) => {
@@ -414,7 +414,7 @@ spec('the watchdog', (it) => {
     await log.until(/socat to the service manager ended/);
     await clock.advance(INTERVAL_MS);
     await heard.until(/(\[WATCHDOG=1\]\n){2}/);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 
   it('is left alone when the manager wants none or names no time', (t) => {
@@ -422,7 +422,7 @@ spec('the watchdog', (it) => {
       const { notify, clock, log } = open('/nowhere', watchdogUsec, t);
       notify.startWatchdog(() => Promise.reject(new Error('asked')));
       assert.is(clock.pendingTimers, 0);
-      assert.is(log.count(/no watchdog/), watchdogUsec === undefined ? 0 : 1);
+      assert.is(log.count(/watchdog disabled/), watchdogUsec === undefined ? 0 : 1);
     }
   });
 });

@@ -26,8 +26,8 @@ spec('node report', (it) => {
   it('the sentence has the worst news', () => {
     const down = { name: 'rtpengine', state: 'down', detail: 'no answer' } as const;
     const starting = { name: 'redis-partner', state: 'starting', detail: 'cannot reach 10.77.0.2' } as const;
-    assert.is(describeNode([up], [held, free]), 'holds 10.77.0.11; every daemon answers');
-    assert.is(describeNode([up], []), 'holds no service address; every daemon answers');
+    assert.is(describeNode([up], [held, free]), 'holds 10.77.0.11; all services are up');
+    assert.is(describeNode([up], []), 'holds no service address; all services are up');
     assert.is(describeNode([up, starting], [held]), 'holds 10.77.0.11; redis-partner cannot reach 10.77.0.2');
     assert.is(describeNode([down, starting], [held]), 'holds 10.77.0.11; down: rtpengine');
     assert.is(describeNode([up], [held], ['heartbeat path lost']), 'holds 10.77.0.11; heartbeat path lost');
@@ -54,7 +54,7 @@ spec('node report', (it) => {
   it('a daemon that takes a question and never answers, or breaks off, is down', async (t) => {
     const never = new Promise<never>(() => undefined);
     const hanging = await probeDaemon({ name: 'x', ask: () => never }, clock);
-    assert.equal(hanging, { name: 'x', state: 'down', detail: 'gives no answer', isSilent: true });
+    assert.equal(hanging, { name: 'x', state: 'down', detail: 'not responding', isSilent: true });
     // Bytes that go on coming keep a socket from being idle: its own timeout would never come.
     const server = createServer((socket) => {
       socket.write('HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n');
@@ -72,12 +72,12 @@ spec('node report', (it) => {
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'admin.sock');
     const look = (): Promise<DaemonHealth> => probeDaemon(listenerProbe('calls', { path }), clock);
-    const gone = { name: 'calls', state: 'down', detail: 'its process is gone' };
+    const gone = { name: 'calls', state: 'down', detail: 'process not running' };
     assert.equal(await look(), gone);
     const server = createServer().listen(path);
     await once(server, 'listening');
     t.defer(() => void server.close());
-    assert.equal(await look(), { name: 'calls', state: 'up', detail: 'runs' });
+    assert.equal(await look(), { name: 'calls', state: 'up', detail: 'running' });
     const noFolder = await probeDaemon(listenerProbe('calls', { path: join(path, 'x') }), clock);
     assert.ok(noFolder.isSilent, noFolder.detail);
   });

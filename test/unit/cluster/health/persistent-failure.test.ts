@@ -4,15 +4,15 @@ import { assert, spec } from '../../../support/spec.js';
 
 /** What is seen of the SIP engine, one letter a look: up, gone, silent. */
 const HEALTH: Readonly<Record<string, Omit<DaemonHealth, 'name'>>> = {
-  u: { state: 'up', detail: 'runs' },
-  g: { state: 'down', detail: 'its process is gone' },
-  s: { state: 'down', detail: 'gives no answer', isSilent: true },
+  u: { state: 'up', detail: 'running' },
+  g: { state: 'down', detail: 'process not running' },
+  s: { state: 'down', detail: 'not responding', isSilent: true },
 };
 
 /** @returns for each look: A away for long, f failing though it is there now, - neither */
 function watch(seen: string): string {
   const failure = new LastingFailure();
-  const well = ['rtpengine', 'calls'].map((name) => ({ name, state: 'up', detail: 'runs' }) as const);
+  const well = ['rtpengine', 'calls'].map((name) => ({ name, state: 'up', detail: 'running' }) as const);
   return seen
     .split('')
     .map((letter) => {

@@ -25,14 +25,14 @@ spec('whether a node may be given an address', (it) => {
   });
 
   it('it may not, and says why, for as long as something speaks against it', async () => {
-    assert.match(await look(undefined), /no call to itself yet/);
+    assert.match(await look(undefined), /not completed a self-test yet/);
     assert.is(
       await look('{"why":"a call through its media relay is silent"}'),
       'a call through its media relay is silent',
     );
-    assert.match(await look(new Error('away')), /live state does not answer/);
-    assert.match(await look('{"why":null}', true), /another machine answers/);
-    const fault = 'its rtpengine does not work';
+    assert.match(await look(new Error('away')), /live state is not responding/);
+    assert.match(await look('{"why":null}', true), /another machine is using its IP address/);
+    const fault = 'its rtpengine service is down';
     assert.is(await look('{"why":null}', false, fault), fault);
   });
 

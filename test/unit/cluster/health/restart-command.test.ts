@@ -36,6 +36,6 @@ spec('an order to restart a service', (it) => {
   it('for anything else is refused, and says what there is', async (t) => {
     const parts = { folder: makeFolder(t), services, clock: new FakeClock() };
     for (const service of ['keepalived', '../calls', '', undefined, 5])
-      await assertRejects(orderRestart(service, parts), /service: give a service .*: rtpengine, calls/);
+      await assertRejects(orderRestart(service, parts), /service: specify a service .*: rtpengine, calls/);
   });
 });

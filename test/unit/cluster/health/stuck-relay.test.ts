@@ -3,7 +3,7 @@ import type { DaemonHealth } from '../../../../cluster/health/daemon-probe.js';
 import { StuckRelay } from '../../../../cluster/health/stuck-relay.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const UP: DaemonHealth = { name: 'rtpengine', state: 'up', detail: 'answers' };
+const UP: DaemonHealth = { name: 'rtpengine', state: 'up', detail: 'responding' };
 const GONE: DaemonHealth = { name: 'rtpengine', state: 'down', detail: 'refused' };
 const SILENT: DaemonHealth = { ...GONE, isSilent: true };
 

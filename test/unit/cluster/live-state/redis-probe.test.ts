@@ -17,7 +17,7 @@ spec("the health of a node's live state", (it) => {
   it('says whether the partner follows', async () => {
     const detail = async (followers: number): Promise<string> =>
       (await redisOwnProbe(saying(`connected_slaves:${String(followers)}`)).ask()).detail;
-    assert.equal([await detail(1), await detail(0)], ['partner follows', 'nobody follows']);
+    assert.equal([await detail(1), await detail(0)], ['replica connected', 'no replica connected']);
   });
 
   it("says since when the partner's has not been copied", async () => {
@@ -32,7 +32,7 @@ spec("the health of a node's live state", (it) => {
         new FakeClock({ wallMs: 60_000 }),
       ).ask();
     assert.equal(await ask('up', '-1'), { state: 'up', detail: 'in sync with 10.77.0.2' });
-    const detail = 'cannot reach 10.77.0.2, keeps what it had';
+    const detail = 'cannot reach 10.77.0.2, serving the last replicated data';
     assert.equal(await ask('down', '12'), { state: 'starting', detail, sinceWallMs: 48_000 });
     assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'it has never had a link');
     // The page knows sentences of the node service by their beginnings.

@@ -7,7 +7,7 @@ import { assert, spec } from '../../../support/spec.js';
 const FIT = { partnerSilentMs: 20 };
 const PARTNERS: Readonly<Record<string, Omit<HandOverView, 'state'>>> = {
   fit: FIT,
-  unfit: { ...FIT, partnerUnfit: 'its sip-engine does not work' },
+  unfit: { ...FIT, partnerUnfit: 'its sip-engine service is down' },
   silent: { partnerSilentMs: 500 },
   unknown: {},
 };
@@ -79,10 +79,10 @@ spec('a node that cannot serve calls', (it) => {
 
   it('keeps them when the partner is ill too, and says so once', async () => {
     const bench = new Bench();
-    bench.statuses = [statusOf('a', { partnerUnfit: 'its calls does not work' })];
+    bench.statuses = [statusOf('a', { partnerUnfit: 'its calls service is down' })];
     await bench.look('sip-engine');
     assert.equal(bench.handOver.alarms, [
-      'sip-engine stays away, and the partner cannot take 10.77.0.11: its calls does not work',
+      'sip-engine is still down, and the partner cannot take 10.77.0.11: its calls service is down',
     ]);
     await bench.look(undefined, 'sip-engine');
     await bench.look('sip-engine');

@@ -147,7 +147,7 @@ spec('ownership', (it) => {
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
     await clock.advance(1000);
-    assert.is(b.lines.filter((line) => line.includes('cannot be read')).length, 1, 'told once');
+    assert.is(b.lines.filter((line) => line.includes('cannot read')).length, 1, 'told once');
   });
 
   it('a live state that takes questions and answers none delays neither decision nor interface', async (t) => {
@@ -216,9 +216,9 @@ spec('ownership', (it) => {
   it('a move is refused, with the reason, where there is nothing to move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     await assertRejects(b.ownership.move('a', 'm1'), /does not own it/);
-    await assertRejects(a.ownership.move('z', 'm1'), /there are a/);
+    await assertRejects(a.ownership.move('z', 'm1'), /home nodes: a/);
     const first = a.ownership.move('a', 'm1');
-    await assertRejects(a.ownership.move('a', 'm2'), /being moved already/);
+    await assertRejects(a.ownership.move('a', 'm2'), /move is already in progress/);
     a.setMaster(false);
     assert.is(await first, 'lost');
     await clock.advance(100);
@@ -228,9 +228,9 @@ spec('ownership', (it) => {
 
   it('a move to a partner that is not fit, or whose clock is wrong, is refused with the reason', async (t) => {
     const { a, b, clock } = await settledPair(t);
-    b.unfit = 'another machine answers for its address';
+    b.unfit = 'another machine is using its IP address';
     await clock.advance(100);
-    await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine answers/);
+    await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine is using/);
     b.ownership.stop();
     const told = parseOwnershipFact((await b.facts.readOwn()).get('a'));
     assert.ok(told);
@@ -254,7 +254,7 @@ spec('ownership', (it) => {
     const { a, b, clock } = await settledPair(t);
     b.facts.setAway(true);
     await clock.advance(600);
-    await assertRejects(a.ownership.move('a', 'm1'), /nothing has been heard of the partner/);
+    await assertRejects(a.ownership.move('a', 'm1'), /no status has been received from the partner/);
     assert.is(a.state(), 'Settled');
   });
 
@@ -421,6 +421,6 @@ spec('ownership', (it) => {
       side.ownership.stop();
     });
     await clock.advance(1000);
-    assert.is(side.lines.filter((line) => line.includes('cannot be told who owns')).length, 1);
+    assert.is(side.lines.filter((line) => line.includes('cannot publish ownership to keepalived')).length, 1);
   });
 });

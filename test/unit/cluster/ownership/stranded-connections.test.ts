@@ -74,12 +74,12 @@ spec('phones whose node is gone', (it) => {
     here.add(OF_B);
     await stranded.look();
     await clock.advance(0);
-    assert.match(lines.pop() ?? '', /notice only when they speak/);
+    assert.match(lines.pop() ?? '', /detect the failover only when they next send/);
     for (let second = 0; second < 30; second += 1) {
       await clock.advance(1000);
       await stranded.look();
     }
     assert.is(lines.length, 1);
-    assert.match(lines[0] ?? '', /the partner does not hear/);
+    assert.match(lines[0] ?? '', /cannot publish the list of phone connections/);
   });
 });

@@ -82,7 +82,7 @@ spec('whether a node is an island', (it) => {
     assert.equal(node.logged, []);
     await time.advance(9000);
     assert.is(node.logged.length, 1);
-    assert.match(node.logged.join(), /"level":"error".*is an island/);
+    assert.match(node.logged.join(), /"level":"error".*is isolated/);
   });
 
   it('is asked no more after a restart of the process', async (t) => {

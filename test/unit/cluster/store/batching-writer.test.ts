@@ -172,7 +172,7 @@ spec('the writer into the store', (it) => {
     await isAwayFor(60_000);
     assert.match(
       lines.join(''),
-      /"level":"warn".*entries wait for the store"}\n.*the store takes entries again"}\n$/,
+      /"level":"warn".*entries remain queued"}\n.*the store is accepting entries again"}\n$/,
     );
     assert.is(lines.length, 2);
   });

@@ -25,7 +25,7 @@ spec('the stores of several nodes as one', (it) => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });
     own.refusal = () => 'syntax error';
-    await assertRejects(store.execute([['A']], 100), /refused/);
+    await assertRejects(store.execute([['A']], 100), /rejected/);
     own.refusal = () => undefined;
     await store.query(['B'], 'none', 100);
     assert.equal([own.attempts, partner.attempts], [2, 0]);
@@ -39,7 +39,7 @@ spec('the stores of several nodes as one', (it) => {
       clock: new FakeClock(),
       isClosed: () => Promise.resolve(isClosed),
     });
-    await assertRejects(store.execute([['A']], 100), /switched on alone/);
+    await assertRejects(store.execute([['A']], 100), /is isolated or fenced/);
     await store.query(['B'], 'none', 100);
     isClosed = false;
     await store.execute([['C']], 100);

@@ -31,7 +31,7 @@ spec('what somebody saves while the store has no leader', (it) => {
     store.refusal = () => 'syntax error';
     await assertRejects(
       sitOutElection(new FakeClock(), () => store.execute([['A']])),
-      /refused/,
+      /rejected/,
     );
     assert.is(store.attempts, 1);
   });

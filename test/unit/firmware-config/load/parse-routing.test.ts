@@ -171,11 +171,11 @@ spec('a routing document', (it) => {
     const lines = (action: unknown): readonly string[] =>
       problemsOf(changed((all) => (all.words[1] = { ...all.words[1], action }))).map(describeProblem);
     const forms =
-      'words[1].action: has none of the possible forms. Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.';
+      'words[1].action: does not match any allowed form. Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.';
     for (const action of [{ kind: 'departmnt', departmentId: 'reception' }, {}, 'emergency'])
       assert.equal(lines(action), [forms]);
     assert.equal(lines({ kind: 'department', departmentId: 'Reception' }), [
-      'words[1].action.departmentId: must match pattern "^[a-z][a-z0-9-]{0,31}$". Name the department with a-z, 0-9 and "-", beginning with a letter.',
+      'words[1].action.departmentId: must match pattern "^[a-z][a-z0-9-]{0,31}$". Enter an ID for the department using a-z, 0-9 and "-", starting with a letter.',
     ]);
     assert.equal(lines({ kind: 'emergency', departmentId: 'reception' }), [
       'words[1].action.departmentId: unknown key. Remove it; known keys are kind.',

@@ -56,7 +56,7 @@ const REFUSALS: readonly Refusal[] = [
     sentence: 'a group of the directory makes nobody duty manager',
     input: withDirectory([{ group: NURSES, roles: ['dutyManager'] }]),
     path: 'signIn.ldap.groups[0].roles[0]',
-    fix: /a duty manager has a local account/,
+    fix: /a duty manager must have a local account/,
   },
   {
     sentence: 'a group of the directory does not combine administrators',
@@ -71,7 +71,7 @@ const REFUSALS: readonly Refusal[] = [
       { group: NURSES.toUpperCase(), roles: ['supervisor'] },
     ]),
     path: 'signIn.ldap.groups[1].group',
-    fix: /at one place/,
+    fix: /in one entry/,
   },
   {
     sentence: 'a directory is not asked without TLS',
@@ -109,19 +109,19 @@ const REFUSALS: readonly Refusal[] = [
     sentence: 'two nodes with one name are refused',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], id: 'a' })),
     path: 'nodes[1].id',
-    fix: /a name of its own/,
+    fix: /a unique name/,
   },
   {
     sentence: 'a service address that is a gateway is refused',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], serviceAddress: '10.77.0.254' })),
     path: 'nodes[1].serviceAddress',
-    fix: /nothing else has/,
+    fix: /an unused address/,
   },
   {
     sentence: 'a full node without a service address is refused',
     input: changed((site) => delete site.nodes[0]?.['serviceAddress']),
     path: 'nodes[0].serviceAddress',
-    fix: /whose home is this node/,
+    fix: /has this node as its home node/,
   },
   {
     sentence: 'a port inside the RTP range is refused',
@@ -133,7 +133,7 @@ const REFUSALS: readonly Refusal[] = [
     sentence: 'two equal ports are refused',
     input: changed((site) => (site['ports'] = { redisOwn: 4001 })),
     path: 'ports.redisOwn',
-    fix: /its own port/,
+    fix: /a different port/,
   },
   {
     sentence: 'an empty RTP range is refused',
@@ -161,7 +161,7 @@ const REFUSALS: readonly Refusal[] = [
       (site) => (site.places[1] = { ...site.places[1], subnet: '10.76.0.0/14', gateway: '10.78.0.254' }),
     ),
     path: 'places[1].subnet',
-    fix: /subnet of its own/,
+    fix: /a separate subnet/,
   },
   {
     sentence: 'an advert interval that flaps or is slow is refused',

@@ -89,19 +89,19 @@ spec('sealed documents', (it) => {
     const other = { ...routing, departments: routing.departments.filter(({ id }) => id !== 'complaints') };
     const unfit = await write(sealed[0], sealDocument('routing', other));
     await assertRejects(readApplianceDocuments(unfit), /seats\[10\]\.departments\[0\]: .*"complaints"/);
-    await assertRejects(readApplianceDocuments(args), /no --telephony/);
+    await assertRejects(readApplianceDocuments(args), /--telephony is missing/);
   });
 
   it('missing arguments, files and nodes are named', async (t) => {
-    await assertRejects(readDocuments([]), /no --site/);
-    await assertRejects(readDocuments(['--site', 'x']), /no --node/);
+    await assertRejects(readDocuments([]), /--site is missing/);
+    await assertRejects(readDocuments(['--site', 'x']), /--node is missing/);
     await assertRejects(readDocuments(['--sight', 'x']), /--sight/);
     await assertRejects(
       readDocuments(['--site', '/nonexistent', '--node', 'x']),
-      /site document at \/nonexistent/,
+      /site config at \/nonexistent/,
     );
     const notJson = await writeDocuments(t, sealDocument('site', site), 'nonsense');
-    await assertRejects(readDocuments(notJson), /node document at/);
+    await assertRejects(readDocuments(notJson), /node config at/);
     const stranger = sealDocument('node', { ...node, nodeId: 'z' });
     const args = await writeDocuments(t, sealDocument('site', site), stranger);
     await assertRejects(readDocuments(args), /no node "z"/);

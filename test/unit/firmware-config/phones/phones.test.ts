@@ -90,7 +90,7 @@ spec('settings of desk phones', (it) => {
     assert.match(execFileSync(process.execPath, [...words, list], { encoding: 'utf8' }), /^2 phones/);
     assert.match(readFileSync(join(folder, 'out/8003.cfg'), 'utf8'), /account\.1\.user_name = 8003/);
     const wrong = spawnSync(process.execPath, [...words, put('wrong', '8001\n')], { encoding: 'utf8' });
-    assert.match(wrong.stderr, /line 1 of the list of phones/);
+    assert.match(wrong.stderr, /line 1 of the phone list/);
     assert.is(wrong.status, 1);
   });
 });

@@ -43,8 +43,8 @@ spec('seats that one node dispatches alone', (it) => {
     assert.equal(
       check((seat) => (isOf('complaints', seat) ? { dispatchNode: 'a' } : {})),
       [
-        'telephony.seats[11].dispatchNode: every seat of "complaints" is dispatched by node a: cut off from it, callers at b wait for nobody. ' +
-          'Write "dispatchNode": "b" there, or at another of these seats.',
+        'telephony.seats[11].dispatchNode: every seat of "complaints" is dispatched by node a: during a partition, callers on node b have no agents. ' +
+          'Set "dispatchNode": "b" on this seat or another of these seats.',
       ],
     );
   });
@@ -52,7 +52,10 @@ spec('seats that one node dispatches alone', (it) => {
   it('are named when they are all that take emergencies', () => {
     const problems = check(({ extension }) => ({ takesEmergencies: ['8001', '8003'].includes(extension) }));
     assert.is(problems.length, 1);
-    assert.match(problems[0] ?? '', /^telephony\.seats\[2\].*takes emergencies of "emergency".*at b wait/);
+    assert.match(
+      problems[0] ?? '',
+      /^telephony\.seats\[2\].*takes emergency calls for "emergency".*on node b have no agents/,
+    );
   });
 
   it('are no fault where there is one seat, or one node', () => {

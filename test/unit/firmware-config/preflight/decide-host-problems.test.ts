@@ -65,47 +65,47 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'a program that a package brings is named with its package',
     facts: without('/usr/bin/rtpengine'),
-    said: /^machine\.packages: \/usr\/bin\/rtpengine is not there\. Run "apt-get install rtpengine-daemon"\.$/,
+    said: /^machine\.packages: \/usr\/bin\/rtpengine does not exist\. Run "apt-get install rtpengine-daemon"\.$/,
   },
   {
     sentence: 'a store without its program is named',
     facts: without('/usr/local/bin/rqlited'),
-    said: /^node\.paths\.rqlited: \/usr\/local\/bin\/rqlited is not there\. /,
+    said: /^node\.paths\.rqlited: \/usr\/local\/bin\/rqlited does not exist\. /,
   },
   {
     sentence: 'a release that was not built is named with the page that says how',
     facts: without('/opt/wardline/artefacts/programs/calls.js', '/opt/wardline/artefacts/panel'),
-    said: /^node\.paths\.wardline: .*programs\/calls\.js is not there\. .*docs\/installation\.md/,
+    said: /^node\.paths\.wardline: .*programs\/calls\.js does not exist\. .*docs\/installation\.md/,
   },
   {
     sentence: 'a program in a folder that services do not see is named',
     facts: { programs: new Map([...PROGRAMS, ['/usr/local/bin/rqlited', '/tmp/rqlited']]) },
-    said: /^node\.paths\.rqlited: services do not see \/tmp\/rqlited\. /,
+    said: /^node\.paths\.rqlited: \/tmp\/rqlited is not visible inside the service sandbox\. /,
   },
   {
     sentence: 'a release that only root may read is named with the command that opens it',
     facts: { closedPrograms: new Set(['/opt/wardline/artefacts/programs/calls.js']) },
-    said: /^node\.paths\.wardline: .*calls\.js is closed to .*"chmod -R go\+rX \/opt\/wardline\/"/,
+    said: /^node\.paths\.wardline: .*calls\.js is not accessible to .*"chmod -R go\+rX \/opt\/wardline\/"/,
   },
   {
     sentence: 'a certificate that is not where the document says is named with its field',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'missing' }] },
-    said: /^node\.sipTls\.certFile: \/etc\/ssl\/sip\.pem is not there\. /,
+    said: /^node\.sipTls\.certFile: \/etc\/ssl\/sip\.pem does not exist\. /,
   },
   {
     sentence: 'a certificate that its service may not read is named with what opens it',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'closed' }] },
-    said: /^node\.sipTls\.certFile: .* closed to the user wardline-sip\. Run "chgrp wardline-sip \/etc\/ssl\/sip\.pem"/,
+    said: /^node\.sipTls\.certFile: .* not readable by the user wardline-sip\. Run "chgrp wardline-sip \/etc\/ssl\/sip\.pem"/,
   },
   {
     sentence: 'a certificate in a folder that services do not see is named',
     facts: { namedFiles: [{ ...CERTIFICATE, file: '/tmp/sip.pem', state: 'readable' }] },
-    said: /^node\.sipTls\.certFile: services do not see \/tmp\/sip\.pem\. /,
+    said: /^node\.sipTls\.certFile: \/tmp\/sip\.pem is not visible inside the service sandbox\. /,
   },
   {
     sentence: 'the Node of Debian 12 is too old',
     facts: { nodeVersion: 'v18.20.4' },
-    said: /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later, or 20\.19/,
+    said: /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later \(or 20\.x from 20\.19/,
   },
   {
     sentence: 'a Node 22 that our bundler refuses is too old',
@@ -115,17 +115,17 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'a clock that nobody sets is named',
     facts: { isClockSynchronised: false },
-    said: /^machine\.clock: is set by no time server\. /,
+    said: /^machine\.clock: is not synchronised with a time server\. /,
   },
   {
     sentence: 'an interface that does not exist is named, with those that do',
     facts: { interfaces: new Map([['ens3', ['10.77.0.1']]]) },
-    said: /^node\.interface: .*no interface "eth0"\. .*there are: ens3\.$/,
+    said: /^node\.interface: .*no interface "eth0"\. .*Available: ens3\.$/,
   },
   {
     sentence: 'an own address that is nowhere is named',
     facts: { interfaces: new Map([['eth0', []]]) },
-    said: /^site\.nodes\[0\]\.address: 10\.77\.0\.1 is not on .*"eth0"\. Give the machine this address/,
+    said: /^site\.nodes\[0\]\.address: 10\.77\.0\.1 is not on .*"eth0"\. Assign this address to the machine/,
   },
   {
     sentence: 'an own address on another interface is found there',
@@ -140,7 +140,7 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'a stranger who answers for a service address is named by its network card',
     facts: { arpAnswers: [...FIT.arpAnswers, { address: '10.77.0.12', mac: '02:00:00:00:00:99' }] },
-    said: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is answered by .*02:00:00:00:00:99\./,
+    said: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by .*02:00:00:00:00:99\)\./,
   },
   {
     sentence: 'not being able to ask who has an address is a problem of its own',
@@ -155,12 +155,12 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'a port held by a program of somebody is freed by ending that',
     facts: held({ port: 8443, program: 'nginx' }),
-    said: /^site\.ports\.panel: .*nginx \(process 7\) on every address\. End that process/,
+    said: /^site\.ports\.panel: .*nginx \(process 7\) on every address\. Stop that process/,
   },
   {
     sentence: 'a port held by an unknown process asks for root',
     facts: { heldPorts: [{ protocol: 'udp', address: '*', port: 5060, program: '' }] },
-    said: /^site\.ports\.sip: UDP port 5060 is held by a process that this user may not see .*as root/,
+    said: /^site\.ports\.sip: UDP port 5060 is held by a process that this user cannot see .*as root/,
   },
   {
     sentence: 'a port in the RTP range on a service address is in the way',
@@ -170,19 +170,19 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'SSH at a port that the packet filter closes is named',
     facts: held({ port: 2222, program: 'sshd' }),
-    said: /^node\.sshPort: SSH listens at port 2222, and port 22 alone would be open for it\. Write "sshPort": 2222/,
+    said: /^node\.sshPort: SSH listens on port 2222, but the firewall would open only port 22\. Set "sshPort": 2222/,
   },
   {
     sentence: 'a data folder that takes nothing is named with what the system says',
     facts: {
       dataFolder: { fileSystem: 'other', freeBytes: 0, writeProblem: 'EROFS: read-only file system' },
     },
-    said: /^node\.paths\.data: nothing can be written to \/var\/lib\/wardline: EROFS/,
+    said: /^node\.paths\.data: cannot write to \/var\/lib\/wardline: EROFS/,
   },
   {
     sentence: 'a data folder that is nearly full is named with what is left',
     facts: { dataFolder: { fileSystem: 'other', freeBytes: GIB } },
-    said: /^node\.paths\.data: .* has 1024 MiB left\. Free space until there are 2048 MiB/,
+    said: /^node\.paths\.data: .* has 1024 MiB left\. Free at least 2048 MiB/,
   },
   {
     sentence: 'a run folder on a disk would write keys to it',
@@ -212,12 +212,12 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'too little memory is named with what is needed',
     facts: { memoryBytes: GIB },
-    said: /^machine\.memory: is 1024 MiB\. Give the machine 2048 MiB or more\.$/,
+    said: /^machine\.memory: is 1024 MiB\. Provide at least 2048 MiB of memory\.$/,
   },
   {
     sentence: 'too few open files for the media relay are named',
     facts: { openFilesMax: 65_536 },
-    said: /^machine\.openFiles: .*65536 files.*150000\. Set fs\.nr_open/,
+    said: /^machine\.openFiles: .*limit is 65536,.*150000\. Set fs\.nr_open/,
   },
 ];
 

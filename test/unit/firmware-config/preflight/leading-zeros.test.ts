@@ -21,7 +21,7 @@ spec('an address with leading zeros', (it) => {
     const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
     assert.match(
       stderr,
-      'places[0].subnet: in 10.077.0.0/24 a number begins with 0, and programs read that differently. Write 10.77.0.0/24.',
+      'places[0].subnet: 10.077.0.0/24 contains a number with a leading zero, which programs interpret inconsistently. Write 10.77.0.0/24.',
     );
     assert.is(status, 1);
     assert.not.ok(existsSync(to));

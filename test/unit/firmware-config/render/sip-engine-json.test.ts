@@ -48,7 +48,7 @@ spec('the configuration of the SIP engine', (it) => {
     assert.is(read('a').tls?.certFile, sipEngineFiles(node('a')).tlsCertificate);
     const { certFile, ticketKeysFile } = read('a', { sipTls }).tls ?? {};
     assert.equal([certFile, ticketKeysFile], [sipTls.certFile, sipEngineFiles(node('a')).ticketKeys]);
-    assert.throws(() => read('a', { sipTls: { keyFile: sipTls.keyFile } }), /sipTls\.certFile: is missing/);
+    assert.throws(() => read('a', { sipTls: { keyFile: sipTls.keyFile } }), /sipTls\.certFile: is required/);
   });
 
   it('checks the certificates of carriers, by an authority that the hospital names or by the public ones', () => {
@@ -168,7 +168,7 @@ spec('files of a node that takes calls', (it) => {
   });
 
   it('cannot be made without telephony and routing; a witness needs neither', () => {
-    assert.throws(() => renderNode(site, node('a'), undefined), /node a takes calls/);
+    assert.throws(() => renderNode(site, node('a'), undefined), /node a handles calls/);
     const wide = parseSite(exampleSite('two-two-one'));
     assert.is(renderNode(wide, node('w'), undefined).length, 2);
   });

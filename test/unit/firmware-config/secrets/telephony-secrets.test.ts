@@ -37,7 +37,7 @@ spec('secrets of a telephony document', (it) => {
     assert.is(findPinHashProblem(costing(16_384, 8)), undefined);
     assert.is(findPinHashProblem(costing(131_072, 8)), undefined);
     assert.match(findPinHashProblem(costing(512, 8)) ?? '', /512/);
-    assert.match(findPinHashProblem(costing(20_000, 8)) ?? '', /no power of two/);
+    assert.match(findPinHashProblem(costing(20_000, 8)) ?? '', /not a power of two/);
     assert.match(findPinHashProblem(costing(262_144, 8)) ?? '', /262144/);
     assert.match(findPinHashProblem(costing(131_072, 32)) ?? '', /256 MiB/);
   });

@@ -37,7 +37,7 @@ spec('a new box', (it) => {
     const running: BoxTrace = { ...trace, owner: 'alive', attach: 'eth0' };
     checkClaim('x2', 'eth1', [running]);
     checkClaim('x2', undefined, [running]);
-    assert.throws(() => checkClaim('x1', undefined, [running]), /box "x1" is there already/);
+    assert.throws(() => checkClaim('x1', undefined, [running]), /box "x1" is already running/);
     assert.throws(() => checkClaim('x2', 'eth0', [running]), /^--attach: box "x1" is attached to eth0/);
   });
 });
@@ -59,7 +59,7 @@ spec('the box that a command is for', (it) => {
     );
     assert.throws(() => chooseBox('z', [ready('x1')]), /there is no box "z"/);
     assert.throws(() => chooseBox(undefined, []), /no box is running/);
-    assert.throws(() => chooseBox(undefined, [starting]), /box "new" takes no commands/);
-    assert.throws(() => chooseBox('new', [starting, ready('x1')]), /box "new" takes no commands/);
+    assert.throws(() => chooseBox(undefined, [starting]), /box "new" is not accepting commands/);
+    assert.throws(() => chooseBox('new', [starting, ready('x1')]), /box "new" is not accepting commands/);
   });
 });

@@ -54,14 +54,14 @@ spec('prompts', (it) => {
       return file;
     };
     const wrong: readonly (readonly [file: Buffer, said: RegExp])[] = [
-      [Buffer.from('ID3 an mp3'), /no WAV file/],
+      [Buffer.from('ID3 an mp3'), /not a WAV file/],
       [change(22, 2), /2 channels/],
-      [change(24, 44_100), /44100 samples a second/],
-      [change(34, 8), /8 bits/],
+      [change(24, 44_100), /sample rate is 44100 Hz/],
+      [change(34, 8), /8-bit samples/],
       [writePcmWav(new Int16Array(0)), /lasts 0\.0 s/],
       [writePcmWav(new Int16Array(WAV_RATE * 121)), /lasts 121\.0 s/],
       [writePcmWav(new Int16Array(WAV_RATE).fill(300)), /it is silent/],
-      [good.subarray(0, 30), /no WAV file/],
+      [good.subarray(0, 30), /not a WAV file/],
     ];
     for (const [file, said] of wrong) assert.throws(() => readWav(file), said);
   });

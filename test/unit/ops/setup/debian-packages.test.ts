@@ -93,7 +93,7 @@ spec('a failure of apt', (it) => {
       /dpkg --configure -a/,
     ],
     ['a conflict', 'E: Packages need to be removed but remove is disabled.', /would remove other packages/],
-    ['anything else', 'E: Sub-process returned an error code', /could not install sox and socat: put right/],
+    ['anything else', 'E: Sub-process returned an error code', /could not install sox and socat: fix the error/],
   ];
   for (const [name, output, sentence] of cases) {
     it(`from ${name} is one sentence that says what to do and where the log is`, () => {

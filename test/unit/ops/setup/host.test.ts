@@ -61,7 +61,7 @@ spec('the machine', (it) => {
 
   it('is refused for a box when the services could not read their programs, as in the home of root', async (t) => {
     const closedFolder = '/root';
-    assert.match(problemWith({ closedFolder }), /\/root is closed to them: clone into another folder/);
+    assert.match(problemWith({ closedFolder }), /cannot access \/root: clone into another folder/);
     assert.is(problemWith({ closedFolder }, { name: 'test', startsBox: true }), 'no problem');
     const folder = await mkdtemp(join(tmpdir(), 'wardline-closed-'));
     t.defer(() => rm(folder, { recursive: true }));

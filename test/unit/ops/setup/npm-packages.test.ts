@@ -103,13 +103,9 @@ spec('a failure of npm', (it) => {
       /npm config set cafile/,
     ],
     ['a full disk', 'npm error code ENOSPC', /The disk filled up/],
-    ['a lockfile that does not fit', 'npm error code EUSAGE', /do not fit together: run "npm install"/],
-    [
-      'a package that was changed',
-      'npm error code EINTEGRITY',
-      /is not the one that package-lock.json names/,
-    ],
-    ['anything else', 'npm error code ELIFECYCLE', /could not install fastify: put right/],
+    ['a lockfile that does not fit', 'npm error code EUSAGE', /are out of sync: run "npm install"/],
+    ['a package that was changed', 'npm error code EINTEGRITY', /does not match package-lock.json/],
+    ['anything else', 'npm error code ELIFECYCLE', /could not install fastify: fix the error/],
   ];
   for (const [name, output, sentence] of cases) {
     it(`from ${name} is one sentence that says what to do and where the log is`, () => {

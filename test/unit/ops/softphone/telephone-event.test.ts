@@ -38,8 +38,8 @@ spec('keys in RTP', (it) => {
   });
 
   it('what is no key is refused, and what is no event is not heard', () => {
-    assert.throws(() => keyPackets('x', 101, 0, 1), /no key "x"/);
-    assert.throws(() => keyPackets('12', 101, 0, 1), /no key/);
+    assert.throws(() => keyPackets('x', 101, 0, 1), /invalid DTMF digit "x"/);
+    assert.throws(() => keyPackets('12', 101, 0, 1), /invalid DTMF digit/);
     assert.is(new KeyHearing().hear(Buffer.alloc(12)), undefined);
     const [packet = Buffer.alloc(0)] = keyPackets('1', 101, 0, 1).slice(-1);
     packet[12] = 200;

@@ -21,6 +21,6 @@ spec('the only security administrator, who has lost his phone', (it) => {
     const { actor, subject, detail } = store.entries.at(-1) ?? {};
     assert.equal([actor, subject], ['root', before.name]);
     assert.equal(detail, { password: 'new', secondFactor: 'reset' });
-    await assertRejects(resetAccount('nobody', PASSWORD, options), /no account "nobody"/);
+    await assertRejects(resetAccount('nobody', PASSWORD, options), /account "nobody" does not exist/);
   });
 });

@@ -49,7 +49,7 @@ spec('one-time passwords by time', (it) => {
   it('have keys in base 32 as in RFC 4648 section 10', () => {
     assert.is(encodeBase32(Buffer.from('foobar')), 'MZXW6YTBOI');
     assert.is(Buffer.from(decodeBase32('mzxw6ytboi')).toString(), 'foobar');
-    assert.throws(() => decodeBase32('a1'), /A to Z and 2 to 7/);
+    assert.throws(() => decodeBase32('a1'), /A-Z and 2-7/);
   });
 
   it('are told to an authenticator as it reads them', () => {

@@ -63,8 +63,8 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
         unknown: 1,
         ...Object.fromEntries(required.map((name) => [name, null])),
       });
-      const isHelpful = (fix = 'as the description of the interface says'): boolean =>
-        !fix.includes('as the description of the interface says');
+      const isHelpful = (fix = 'as described in the API reference'): boolean =>
+        !fix.includes('as described in the API reference');
       for (const name of Object.keys(properties)) assert.ok(isHelpful(wrong.get(name)), `${name} is wrong`);
       for (const name of required)
         if (!('default' in (properties[name] ?? {})))

@@ -3,18 +3,18 @@ import type { Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/texts-zh.ts';
 
 const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
-  [/^partner follows$/, 'daemonDetail.partnerFollows'],
-  [/^nobody follows$/, 'daemonDetail.nobodyFollows'],
+  [/^replica connected$/, 'daemonDetail.partnerFollows'],
+  [/^no replica connected$/, 'daemonDetail.nobodyFollows'],
   [/^in sync with (?<of>\S+)$/, 'daemonDetail.inSync'],
-  [/^cannot reach (?<of>[^\s,]+), keeps/, 'daemonDetail.cannotReach'],
-  [/^answers$/, 'daemonDetail.answers'],
-  [/^runs$/, 'daemonDetail.runs'],
-  [/^its process is gone$|ECONNREFUSED/, 'daemonDetail.gone'],
-  [/^gives no answer$|^no answer /, 'daemonDetail.noAnswer'],
+  [/^cannot reach (?<of>[^\s,]+), serving/, 'daemonDetail.cannotReach'],
+  [/^responding$/, 'daemonDetail.answers'],
+  [/^running$/, 'daemonDetail.runs'],
+  [/^process not running$|ECONNREFUSED/, 'daemonDetail.gone'],
+  [/^not responding$|^no answer /, 'daemonDetail.noAnswer'],
   [/^leader, term \d+$/, 'daemonDetail.leader'],
   [/^follows (?<of>\w+), term \d+$/, 'daemonDetail.follows'],
   [/^no leader, term/, 'daemonDetail.noLeader'],
-  [/, not in step with it$/, 'daemonDetail.behind'],
+  [/, not in sync$/, 'daemonDetail.behind'],
 ];
 
 export function daemonDetail(t: Texts, detail: string): string {

@@ -111,7 +111,7 @@ spec('the routing of a node', (it) => {
     await b.book.rollBack('li');
     await a.book.look();
     assert.equal([a.seen.at(-1), b.seen.at(-1)], ['reception', 'reception']);
-    await assertRejects(one.book.rollBack('li'), /no routing document/);
+    await assertRejects(one.book.rollBack('li'), /no routing config/);
   });
 
   it('is not changed over a version that somebody has activated at the other node a moment ago', async () => {
@@ -123,7 +123,10 @@ spec('the routing of a node', (it) => {
     const second = await b.book.propose(changed('appointments'), 'li');
     await a.book.activate(first.version, 'wang', 1);
     assert.is(b.book.status().version, 1, 'b has not looked since');
-    await assertRejects(b.book.activate(second.version, 'li', 1), /somebody else has changed "routing"/);
+    await assertRejects(
+      b.book.activate(second.version, 'li', 1),
+      /"routing" was changed or removed by another user/,
+    );
     assert.is((await documents.findActive('routing'))?.version, first.version);
     assert.ok((await b.book.activate(second.version, 'li', first.version)).isActive);
   });

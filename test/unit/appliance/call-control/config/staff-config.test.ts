@@ -82,7 +82,10 @@ spec('people who are changed while the site runs', (it) => {
         'li.na',
       );
     const last = { id: given.seats[3]?.id ?? '', departments: [], skills: [], takesEmergencies: false };
-    await assertRejects(book.change({ kind: 'putSeat', seat: last }, 'li.na'), /no seat takes emergencies/);
+    await assertRejects(
+      book.change({ kind: 'putSeat', seat: last }, 'li.na'),
+      /no seat takes emergency calls/,
+    );
     assert.is(told.at(-1)?.seats.filter(({ takesEmergencies }) => takesEmergencies).length, 1);
   });
 
@@ -94,7 +97,7 @@ spec('people who are changed while the site runs', (it) => {
     const second = { id: given.callTakers[1]?.id ?? '', account: 'LI.NA' };
     await assertRejects(
       book.change(putWang(second), 'li.na'),
-      /callTakers\[1\]\.account: "li\.na" is that of/,
+      /callTakers\[1\]\.account: "li\.na" is already used by/,
     );
   });
 
@@ -116,7 +119,7 @@ spec('people who are changed while the site runs', (it) => {
     const seen = before === undefined ? '' : revisionOf(before);
     await book.change({ ...putWang({ name: '王芳芳' }), seen }, 'li.na');
     const late = { ...putWang({ skills: ['english'] }), seen };
-    await assertRejects(book.change(late, 'zhang'), /somebody else has changed "1001"/);
+    await assertRejects(book.change(late, 'zhang'), /"1001" was changed or removed by another user/);
     assert.is(book.telephony.callTakers[0]?.name, '王芳芳');
     const [seat] = peopleOf(book.telephony).seats;
     if (seat === undefined) throw new TypeError('no seat');
@@ -124,9 +127,9 @@ spec('people who are changed while the site runs', (it) => {
     await book.change({ kind: 'putSeat', seat: wider, seen: revisionOf(seat) }, 'li.na');
     await assertRejects(
       book.change({ kind: 'putSeat', seat, seen: revisionOf(seat) }, 'li'),
-      /somebody else/,
+      /by another user/,
     );
-    await assertRejects(book.change({ kind: 'removeCallTaker', id: '1001', seen }, 'li'), /somebody else/);
+    await assertRejects(book.change({ kind: 'removeCallTaker', id: '1001', seen }, 'li'), /by another user/);
   });
 
   it('are changed at a seat that was added since, too', async () => {

@@ -139,7 +139,7 @@ spec('SIP over TLS', (it) => {
 
   it('a bad certificate, ticket keys of a wrong length and none at all are told when opening', async (t) => {
     for (const [material, said] of [
-      [{ key: 'none', cert: 'none' }, /SIP over TLS cannot use its certificate/],
+      [{ key: 'none', cert: 'none' }, /cannot load the certificate for SIP over TLS/],
       [{ ...PAIR, ticketKeys: Buffer.alloc(47) }, /47 bytes instead of 48/],
     ] as const) {
       await assertRejects(tls(t, material), said);

@@ -138,7 +138,7 @@ spec('the statements about a call', (it) => {
 
   it('of anything else are refused', () => {
     for (const kind of ['note', 'toString', '']) {
-      assert.throws(() => planCallStatements({ kind, data: {} }), /nothing about a call/, kind);
+      assert.throws(() => planCallStatements({ kind, data: {} }), /not a call entry kind/, kind);
     }
   });
 });

@@ -56,15 +56,15 @@ spec('a command to a box', (it) => {
       [[], /^command: it is missing\. Use one of: status, kill/],
       [['explode'], /^command: there is no command "explode"\. Use one of: /],
       [['kill'], /^NODE: it is missing\. Usage: npm run lab -- kill NODE/],
-      [['kill', 'a', 'b'], /^b: that is a word too many\. Usage: /],
+      [['kill', 'a', 'b'], /^b: unexpected argument\. Usage: /],
       [['status', '--loud'], /^--loud: there is no such option\. Usage: /],
       [['freeze', 'a', '--for'], /^--for: it needs a value\. Usage: /],
-      [['freeze', 'a', '--for', '0'], /^--for: "0" will not do\. Give milliseconds from 1 to 60000/],
-      [['wan'], /^wan: nothing to change\. Give --delay/],
-      [['wan', '--loss', '101'], /^--loss: "101" will not do\. Give percent from 0 to 100/],
-      [['wan', '--delay', ''], /^--delay: "" will not do/],
+      [['freeze', 'a', '--for', '0'], /^--for: "0" is not valid\. Specify milliseconds from 1 to 60000/],
+      [['wan'], /^wan: nothing to change\. Specify --delay/],
+      [['wan', '--loss', '101'], /^--loss: "101" is not valid\. Specify percent from 0 to 100/],
+      [['wan', '--delay', ''], /^--delay: "" is not valid/],
       [['partition', 'a', 'b', '--only', 'http'], /^--only: "http" is not known\. Use one of: vrrp, redis/],
-      [['heal', '--box', 'A/B'], /^--box: "A\/B" is no box id\. Use 1 to 8 characters/],
+      [['heal', '--box', 'A/B'], /^--box: "A\/B" is not a valid box id\. Use 1 to 8 characters/],
     ];
     for (const [words, said] of wrong) assert.match(refusal(...words), said);
   });

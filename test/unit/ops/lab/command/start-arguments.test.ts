@@ -27,12 +27,12 @@ spec('the arguments of npm start', (it) => {
     const wrong: readonly (readonly [words: readonly string[], said: RegExp])[] = [
       [['a'], /^a: npm start takes options only/],
       [['--layout', 'ring'], /^--layout: "ring" is not known/],
-      [['--box', 'too-long-a-name'], /^--box: .* is no box id/],
-      [['--calls', '121'], /^--calls: "121" will not do/],
-      [['--panel-listen', 'localhost'], /^--panel-listen: "localhost" is no address/],
-      [['--panel-listen', '127.0.0.1:70000'], /^--panel-listen: "70000" is no port/],
+      [['--box', 'too-long-a-name'], /^--box: .* is not a valid box id/],
+      [['--calls', '121'], /^--calls: "121" is not valid/],
+      [['--panel-listen', 'localhost'], /^--panel-listen: "localhost" is not a valid address/],
+      [['--panel-listen', '127.0.0.1:70000'], /^--panel-listen: "70000" is not a valid port/],
       [['--attach-address', '192.0.2.9/24'], /^--attach-address: /],
-      [['--attach', 'eth0', '--attach-address', '192.0.2.9'], /^--attach-address: "192.0.2.9" will not do/],
+      [['--attach', 'eth0', '--attach-address', '192.0.2.9'], /^--attach-address: "192.0.2.9" is not valid/],
     ];
     for (const [words, said] of wrong) assert.throws(() => parseStartArguments(words), said);
     assert.match(START_HELP, /--panel-listen/);

@@ -148,7 +148,7 @@ spec('call-takers and seats', (it) => {
       pin: '12',
     });
     assert.is(bad, 400);
-    assert.match(said, /Give a PIN of 4 to 16 digits/);
+    assert.match(said, /Enter a PIN of 4 to 16 digits/);
     assert.is((await send(panel, cookie, ['DELETE', '/api/people/call-takers/x']))[0], 400);
   });
 });

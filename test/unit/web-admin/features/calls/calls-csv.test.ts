@@ -43,7 +43,7 @@ spec('records for a spreadsheet', (it) => {
     assert.match(renderCsv([], 'UTC'), /^\ufeffcall,node,direction,opened,/);
     assert.match(
       renderCsv([CALL], 'UTC', false),
-      /There are older calls that are not in this file: choose fewer days\.\r\n$/,
+      /Older calls were not exported: choose a shorter date range\.\r\n$/,
     );
   });
 

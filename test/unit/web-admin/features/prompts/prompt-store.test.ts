@@ -91,8 +91,8 @@ spec('recordings in the place of prompts', (it) => {
   it('are refused when the relay could not play them, and when the store does not take it: then all is as before', async () => {
     const documents = new FakeConfigurationDocuments();
     const { book, heard } = new Node(documents, async () => undefined);
-    await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /no WAV file/);
-    await assertRejects(book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'), /no prompt/);
+    await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /not a WAV file/);
+    await assertRejects(book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'), /prompt .* does not exist/);
     documents.isAway = true;
     await assertRejects(book.replace(GREETING, wavOf(5000), 'li.na'), /did not answer/);
     await book.look();

@@ -94,7 +94,7 @@ spec('what to write instead, in Chinese', (it) => {
   });
 
   it('keeps names and numbers', () => {
-    assert.is(fixInChinese('Name one of a, b, or leave it out.'), '请从 a, b 中选择，或留空。');
+    assert.is(fixInChinese('Choose one of a, b, or leave it empty.'), '请从 a, b 中选择，或留空。');
     assert.is(fixInChinese('Say something else.'), undefined);
   });
 });

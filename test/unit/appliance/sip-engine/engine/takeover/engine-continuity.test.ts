@@ -1022,7 +1022,7 @@ spec('a takeover: the rest', (it) => {
     const { a, b } = all;
     await takeOver({ ...all, phone: a.phone('other', 70) }, 5);
     await assertRejects(b.engine.takeOver('a', 4), /generation/);
-    await assertRejects(stage().bench.engine.takeOver('a', 1), /store of its partner/);
+    await assertRejects(stage().bench.engine.takeOver('a', 1), /replica of the partner's live state/);
   });
 
   it('of a store that cannot be read fails, and requests that waited are answered when nobody tries again', async () => {

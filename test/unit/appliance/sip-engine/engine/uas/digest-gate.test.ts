@@ -135,7 +135,7 @@ spec('digest gate', (it) => {
       );
     }
     assert.ok(isLetIn(gate, '103', 'right'));
-    assert.throws(open, /users for digest/);
+    assert.throws(open, /credentials file for digest/);
   });
 
   it('with a key that is too short is not opened', (t) => {
