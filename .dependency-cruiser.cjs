@@ -1,11 +1,11 @@
 /**
- * Who may import whom: the import table of the project as rules. One rule per sentence of the table;
- * test/unit/dependency-rules.test.ts injects one violation after the other and sees each caught by its rule.
+ * The project's import rules, one rule per entry of the import table. test/unit/dependency-rules.test.ts injects each
+ * violation in turn and checks that the matching rule reports it.
  *
- *   cluster/base <- firmware-config <- cluster <- appliance | ops <- web-admin        (test sees everything)
+ *    cluster/base <- firmware-config <- cluster <- appliance | ops <- web-admin        (test sees everything)
  *
- * Type-only imports count (tsPreCompilationDeps): who needs another room's types depends on that room. Only
- * cycles are judged by what remains at run time.
+ * Type-only imports count (tsPreCompilationDeps): a module that needs the types of another folder depends on that
+ * folder. Only the cycle check is limited to runtime imports.
  *
  * @type {import('dependency-cruiser').IConfiguration}
  */
@@ -13,7 +13,7 @@
 
 const ROOMS = '^(appliance|cluster|firmware-config|ops|web-admin)/';
 const BASE = '^cluster/base/';
-/** Entry points; what they may wire is a matter of layers, not of folders. */
+/** Entry points. Their imports are restricted by layer, not by folder. */
 const MAIN = '[/-]main[.]m?ts$';
 const CONTRACTS = '^cluster/contracts/';
 const SCHEMA = '^firmware-config/schema/';
@@ -49,12 +49,12 @@ const CALL_CONTROL_CLASS = `${CALL_CONTROL}call-control[.]ts$`;
 const CALL_CONTROL_CLASS_USERS = ['replication', 'failover', 'api'];
 const PURE = '^(appliance|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
-/** A port's file is named after it: store-port.ts, cdr-read-port.ts. */
+/** Port files are named after the port: store-port.ts, call-record-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
 
-/** Each package has one room: when its interface changes, one adapter changes. */
+/** Each package is imported in one place only, so a change of its API affects a single adapter. */
 const PACKAGE_ROOMS = [
   { package: 'drachtio-srf', names: 'drachtio-srf', room: '^appliance/call-control/signalling/' },
   { package: 'rtpengine-client', names: 'rtpengine-client', room: '^appliance/call-control/media/' },
@@ -99,7 +99,7 @@ function packageRule({ package: name, names, room }) {
   };
 }
 
-/** A folder that may import only what is listed, of the project; packages have their own rules. */
+/** Builds a rule that restricts a folder to the listed project imports. Packages have separate rules. */
 function roomRule(name, comment, from, allowed) {
   return { name, comment, severity: 'error', from, to: { path: `${ROOMS}|^test/`, pathNot: allowed } };
 }

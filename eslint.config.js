@@ -1,14 +1,14 @@
 /**
- * typescript-eslint's strictest type-checked rules, because they see the mistakes that drop calls: an async
- * listener whose rejection ends the process, a promise that nobody waits for, a switch without one of the states.
- * On top of them, what this project injects instead of taking it from the machine: time, randomness, configuration.
- * test/unit/lint-rules.test.ts seeds one mistake per rule that matters and sees each reported.
+ * Enables typescript-eslint's strictest type-checked rules, because they catch mistakes that drop calls: an async
+ * listener whose rejection ends the process, a floating promise, a switch that misses a state. Further rules require
+ * time, randomness and configuration to be injected. test/unit/lint-rules.test.ts injects one mistake per important
+ * rule and checks that it is reported.
  */
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';
 import tseslint from 'typescript-eslint';
 
-/** The only places that touch the machine themselves; everything else gets it injected. */
+/** The only files that may use timers, randomness and the environment directly. All others have them injected. */
 const AT_THE_MACHINE = ['cluster/base/**', '**/main.ts', '**/*-main.ts', 'ops/setup/**', 'test/**'];
 
 const TIMER = 'A timer belongs to a state: use clock.schedule or clock.sleep (cluster/base/clock.ts).';
@@ -83,7 +83,7 @@ export default tseslint.config(
     files: ['test/**/*.ts'],
     rules: {
       'no-restricted-syntax': ['error', ONLY],
-      // What a test knows about its data it need not prove, and a fake may be async without waiting.
+      // Tests may make assumptions about their own data, and a fake may be async without awaiting anything.
       '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/require-await': 'off',
       '@typescript-eslint/no-empty-function': 'off',
@@ -91,7 +91,7 @@ export default tseslint.config(
     },
   },
   {
-    // What runs before the first compilation is plain JavaScript without types, and so are its tests' imports.
+    // The set-up scripts run before the first compilation, so their tests import untyped JavaScript.
     files: ['test/unit/ops/setup/**/*.ts'],
     rules: Object.fromEntries(
       ['argument', 'assignment', 'call', 'member-access', 'return'].map((what) => [
@@ -101,7 +101,7 @@ export default tseslint.config(
     ),
   },
   {
-    // The pages run in a browser, on people's own clocks.
+    // The pages run in a browser and use its clock.
     files: ['web-admin/ui/**/*.{ts,tsx}', 'web-admin/features/*/ui/**/*.{ts,tsx}'],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true } },
@@ -116,7 +116,7 @@ export default tseslint.config(
   },
   { files: ['test/support/**/*.ts'], rules: { 'no-restricted-imports': 'off' } },
   {
-    // Plain JavaScript: what runs before anything is compiled or installed, and the tools' own configuration.
+    // Plain JavaScript: the scripts that run before installation and compilation, and tool configuration.
     files: ['**/*.js', '**/*.mjs', '**/*.cjs'],
     languageOptions: {
       globals: { console: 'readonly', process: 'readonly', URL: 'readonly', module: 'writable' },

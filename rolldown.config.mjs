@@ -1,6 +1,6 @@
 /**
- * The programs that a node runs, each with everything it imports in one file: a thousand small files are half of what its
- * start costs, and callers wait for it when a process has died.
+ * Bundles each program of a node into one file. Loading a thousand small files is half of the start-up time, which
+ * callers wait for after a process crash.
  */
 import { resolve } from 'node:path';
 import { shareShapes } from './ops/setup/share-shapes.mjs';
@@ -9,18 +9,21 @@ const here = import.meta.dirname;
 
 const PROGRAMS = {
   calls: 'appliance/call-control/main',
-  // Beside the program that starts it.
+  // Must be next to the program that starts it.
   'validate-worker-main': 'appliance/call-control/config/validate-worker-main',
   'sip-engine': 'appliance/sip-engine/main',
   node: 'cluster/main',
   admin: 'web-admin/main',
 };
 
-/** They put whole messages into text for `debug` at each call, whether anybody reads it or not. */
+/** These packages serialise whole messages for `debug` on every call, even when debugging is off. */
 const TALKATIVE = /node_modules\/(?:drachtio-srf|rtpengine-client)\//;
 const DEBUG_STATEMENT = /^(\s*)(debug(?:Socket)?)\(/gm;
 
-/** A switch of drachtio-srf that no node sets; it asks the environment for it at each header of each message. */
+/**
+ * A drachtio-srf option that no node sets. It would otherwise be read from the environment for each header of each
+ * message.
+ */
 const NEVER_SET = { 'process.env.DRACHTIO_PRESERVE_HEADER_NAMES': 'undefined' };
 
 const quieten = {
@@ -31,7 +34,7 @@ const quieten = {
   },
 };
 
-/** Last of all: the bundler takes out what adds nothing. */
+/** Must run last, because the bundler would remove the no-op spreads. */
 const shapes = {
   name: 'shapes',
   generateBundle(_options, bundle) {
@@ -42,7 +45,7 @@ const shapes = {
 export default Object.entries(PROGRAMS).map(([name, main]) => ({
   input: resolve(here, `dist/${main}.js`),
   platform: 'node',
-  // A part of it is machine code, which lies in its own folder.
+  // Contains a native addon, which is loaded from its own folder.
   external: ['@node-rs/argon2'],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
   transform: { define: NEVER_SET },

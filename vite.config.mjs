@@ -1,4 +1,4 @@
-/** How the pages become files: everything from this machine, nothing from outside, names made of their content. */
+/** Builds the panel's pages as self-contained files with content-hashed names and no external resources. */
 import { resolve } from 'node:path';
 import { defineConfig } from 'vite';
 
@@ -16,13 +16,13 @@ export default defineConfig({
     outDir: resolve(here, 'artefacts/panel'),
     emptyOutDir: true,
     assetsDir: 'assets',
-    // A data: URL would have to be allowed for every kind of file.
+    // Inlining would require the content security policy to allow data: URLs for every file type.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 2000,
     sourcemap: false,
     rolldownOptions: {
-      // "use client" is for servers that render; nothing here is.
+      // "use client" directives only matter for server-side rendering, which is not used.
       onLog: (level, log, handle) => {
         if (log.code !== 'MODULE_LEVEL_DIRECTIVE') handle(level, log);
       },

@@ -1,4 +1,4 @@
-/** Operating errors of cluster: what a node service, its live state and its store can meet. */
+/** Error catalogue for the node service, live state and the store. */
 import { defineErrors } from './base/errors.js';
 
 export const clusterErrors = defineErrors({

@@ -1,10 +1,10 @@
 /**
- * The node service of one node: who owns the service addresses, and how the node is (docs/adr/0002).
+ * The node service: decides who owns the service addresses and reports the node's health (docs/adr/0002).
  *
- *     node dist/cluster/main.js --site <site document> --node <node document>
+ *     node dist/cluster/main.js --site <site config> --node <node config>
  *
- * Invariant: its death moves nothing. keepalived keeps what it was told last; a new node service begins from the live
- * state, from what keepalived said meanwhile and from what is on the interface.
+ * Invariant: a crash of this process moves no address. keepalived keeps its last weights, and the next process recovers
+ * from live state, keepalived's buffered notifications and the addresses on the interface.
  */
 import { access, readFile } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
@@ -15,16 +15,16 @@ import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
-import { readDocuments, type Documents } from '../firmware-config/load/read-config.js';
+import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
 import { restartFolder } from '../firmware-config/paths/restart-commands.js';
-import { standingFile } from '../firmware-config/paths/site-role-file.js';
+import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
 import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
 import { clusterErrors } from './errors.js';
 import {
-  HealthWatch,
+  HealthMonitor,
   keepalivedProbe,
   listenerProbe,
   PROBE_DEADLINE_MS,
@@ -32,15 +32,15 @@ import {
   rtpengineProbe,
   type DaemonProbe,
 } from './health/daemon-probe.js';
-import { Fitness } from './health/readiness.js';
-import { LastingFailure } from './health/persistent-failure.js';
-import { MajorityWatch } from './health/quorum-monitor.js';
+import { Readiness } from './health/readiness.js';
+import { PersistentFailureDetector } from './health/persistent-failure.js';
+import { QuorumMonitor } from './health/quorum-monitor.js';
 import { describeNode, writeNodeReport, type NodeReport } from './health/node-report.js';
-import { orderRestart } from './health/restart-command.js';
-import { StuckRelay } from './health/stuck-relay.js';
-import { KeptCopy } from './live-state/retained-replica.js';
+import { requestRestart } from './health/restart-command.js';
+import { RelayStallDetector } from './health/stuck-relay.js';
+import { ReplicaGuard } from './live-state/retained-replica.js';
 import { RedisConnection, type RedisAccess } from './live-state/redis-connection.js';
-import { RedisOwnershipFacts } from './live-state/redis-ownership-records.js';
+import { RedisOwnershipRecords } from './live-state/redis-ownership-records.js';
 import { redisOwnProbe, redisPartnerProbe } from './live-state/redis-probe.js';
 import { HandOver } from './ownership/hand-over.js';
 import { LinuxServiceAddress } from './ownership/linux-service-address.js';
@@ -49,39 +49,39 @@ import { ensureSoleAddress } from './ownership/sole-address.js';
 import { StrandedConnections } from './ownership/stranded-connections.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { answerNodes, askDrSite } from './site-role/dr-answer.js';
-import { StandingWatch } from './site-role/site-role-monitor.js';
+import { serveDrQueries, queryDrSite } from './site-role/dr-query.js';
+import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
 import { RqliteClient } from './store/rqlite-client.js';
 
 const HEALTH_INTERVAL_MS = 1000;
-/** Each waits 5 s. */
+/** Each attempt waits up to 5 s. */
 const RESTART_TRIES = 6;
-/** Far below the time in which a node that has died can be back. */
-const COPY_INTERVAL_MS = 200;
-/** A fifth of what a caller may wait longer when a node dies. */
+/** Far shorter than the time that a failed node needs to come back. */
+const REPLICA_CHECK_INTERVAL_MS = 200;
+/** A fifth of the extra delay allowed for a caller when a node fails. */
 const STRANDED_INTERVAL_MS = 100;
-const ALIVE_MS_MAX = 1000;
-/** keepalived's start-up delay counts whole seconds from a moment before its first word. */
+const LIVENESS_TIMEOUT_MS = 1000;
+/** keepalived counts its start-up delay in whole seconds, from shortly before its first notification. */
 const LISTEN_MARGIN_MS = 300;
 const LOOPBACK = '127.0.0.1';
 
-interface Parts extends Documents {
+interface NodeContext extends Documents {
   readonly clock: Clock;
   readonly log: Log;
   readonly interface: LinuxServiceAddress;
-  /** Of both Redis. */
+  /** Password of both Redis instances. */
   readonly password: string;
   readonly access: RedisAccess;
 }
 
-/** What a node knows of its service addresses; null for a node that shares none with a partner. */
+/** Starts tracking the ownership of the service addresses. Returns null if the node has no partner. */
 async function openOwnership(
-  parts: Parts,
-  fitness: Fitness,
-  standing: StandingWatch | undefined,
-  majority: MajorityWatch,
+  context: NodeContext,
+  readiness: Readiness,
+  standing: SiteRoleMonitor | undefined,
+  majority: QuorumMonitor,
 ): Promise<Ownership | null> {
-  const { site, node, own, access, clock, log } = parts;
+  const { site, node, own, access, clock, log } = context;
   const partner = findPartner(site, own.id);
   if (partner === undefined) return null;
   const files = vrrpFiles(node);
@@ -90,19 +90,19 @@ async function openOwnership(
     address: serviceAddress ?? '',
     weightFile: files.weight(id),
   }));
-  const places = {
+  const endpoints = {
     own: { host: LOOPBACK, port: site.ports.redisOwn },
     partner: { host: LOOPBACK, port: site.ports.redisPartner },
     access,
     clock,
     log,
   };
-  const facts = new RedisOwnershipFacts(places);
+  const facts = new RedisOwnershipRecords(endpoints);
   await facts.open();
   const vrrp = await VrrpNotify.open({
     fifo: files.notifyFifo,
     memory: files.lastStates,
-    // Deaf, this process would decide from what was true once; a new one opens the FIFO anew.
+    // Without notifications this process would act on stale state. Exit, so that a new process reopens the FIFO.
     onLost: () => process.exit(1),
     clock,
     log,
@@ -112,17 +112,18 @@ async function openOwnership(
     identity: { own: own.id, partner: partner.id },
     addresses,
     facts,
-    interface: parts.interface,
+    interface: context.interface,
     heartbeat: new VrrpListener({
       partnerAddress: partner.address,
       routerIdOf: (home) => virtualRouterId(site, home),
       clock,
     }),
-    whyUnfit: () => fitness.why,
-    isIsland: () => standing !== undefined && standing.standing !== 'full',
+    whyUnready: () => readiness.why,
+    isIsolated: () => standing !== undefined && standing.standing !== 'full',
     isCutOff: () => majority.isCutOff,
     isMaster: (home) => vrrp.findState(vrrpInstance(home)) === 'MASTER',
-    // In its start-up delay keepalived is BACKUP and takes nothing: an address moved then is nobody's (measured).
+    // During its start-up delay keepalived is BACKUP but takes no address, so an address moved then would have no owner
+    // (measured).
     canTake: (home) =>
       vrrp.findState(vrrpInstance(home)) === 'BACKUP' && vrrp.unchangedForMs(vrrpInstance(home)) > listenMs,
     clock,
@@ -130,18 +131,18 @@ async function openOwnership(
   });
   vrrp.onState((instance, state) => {
     log.info({ instance, state }, 'keepalived changed state');
-    ownership.look();
+    ownership.poll();
   });
-  void keepConnectionsKnown(parts, ownership, new RedisOwnershipFacts({ ...places, key: 'connections' }));
+  void trackConnections(context, ownership, new RedisOwnershipRecords({ ...endpoints, key: 'connections' }));
   return ownership;
 }
 
-async function keepConnectionsKnown(
-  parts: Parts,
+async function trackConnections(
+  context: NodeContext,
   ownership: Ownership,
-  facts: RedisOwnershipFacts,
+  facts: RedisOwnershipRecords,
 ): Promise<never> {
-  const { own, clock, log } = parts;
+  const { own, clock, log } = context;
   void facts.open();
   const stranded = new StrandedConnections({
     addresses: ownership.status().map(({ address }) => address),
@@ -150,28 +151,28 @@ async function keepConnectionsKnown(
     clock,
     log,
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
-    probe: (address, connections) => parts.interface.probe(address, connections),
+    probe: (address, connections) => context.interface.probe(address, connections),
   });
   for (;;) {
-    await stranded.look();
+    await stranded.poll();
     await clock.sleep(STRANDED_INTERVAL_MS);
   }
 }
 
-/** @returns undefined: this is the DR site, which the others ask */
-async function openStanding(
-  { site, node, own, password: siteKey, clock, log }: Parts,
+/** Starts the site role monitor. On a DR node, starts answering role queries instead and returns undefined. */
+async function openSiteRole(
+  { site, node, own, password: siteKey, clock, log }: NodeContext,
   isPartnerFull: () => boolean,
-): Promise<StandingWatch | undefined> {
+): Promise<SiteRoleMonitor | undefined> {
   const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
   if (own.place === 'dr') {
-    // Nobody can promote it yet.
-    answerNodes(link, () => 'waiting');
+    // Promotion of the DR site is not implemented yet.
+    serveDrQueries(link, () => 'waiting');
     return undefined;
   }
-  const drSite = site.nodes.filter(({ place, role }) => place === 'dr' && role === 'full');
-  const watch = new StandingWatch({
-    file: standingFile(node),
+  const drSite = site.nodes.filter(({ place: endpoint, role }) => endpoint === 'dr' && role === 'full');
+  const watch = new SiteRoleMonitor({
+    file: siteRoleFile(node),
     hasDrSite: drSite.length > 0,
     isPartnerFull,
     clock,
@@ -181,8 +182,8 @@ async function openStanding(
         () => true,
         () => false,
       ),
-    askDrSite: async () => {
-      const answers = await Promise.all(drSite.map(({ address }) => askDrSite(link, address)));
+    queryDrSite: async () => {
+      const answers = await Promise.all(drSite.map(({ address }) => queryDrSite(link, address)));
       return answers.find((answer) => answer === 'serving') ?? answers.find((answer) => answer !== undefined);
     },
   });
@@ -190,45 +191,47 @@ async function openStanding(
   return watch;
 }
 
-function openRedis({ access, clock, log }: Parts, port: number): RedisConnection {
-  const place = { host: LOOPBACK, port, access, deadlineMs: PROBE_DEADLINE_MS };
-  const connection = new RedisConnection({ ...place, clock, log });
+function openRedis({ access, clock, log }: NodeContext, port: number): RedisConnection {
+  const endpoint = { host: LOOPBACK, port, access, deadlineMs: PROBE_DEADLINE_MS };
+  const connection = new RedisConnection({ ...endpoint, clock, log });
   void connection.open();
   return connection;
 }
 
 const NEEDED_FOR_CALLS = ['redis-own', 'rtpengine', 'sip-engine', 'calls'];
 
-/** What speaks against an address here, as long as the daemons are what is looked at. */
-function findFault(health: HealthWatch, failure: LastingFailure): string | undefined {
+/** Returns the daemon fault, if any, that makes this node unready for a service address. */
+function findFault(health: HealthMonitor, failure: PersistentFailureDetector): string | undefined {
   const down = health.last.find(({ name, state }) => NEEDED_FOR_CALLS.includes(name) && state === 'down');
   if (down !== undefined) return `its ${down.name} does not work`;
-  // The partner would have given it away in vain.
+  // Stay unready while the service may still be flapping, or the partner would hand over the address in vain.
   return failure.failing === undefined ? undefined : `its ${failure.failing} has just been away for long`;
 }
 
-/** What it looks at is opened after ownership, which is in more of a hurry when a node starts. */
-function openFitness(
-  parts: Parts,
-  failure: LastingFailure,
-  health: () => HealthWatch,
+/** Takes its dependencies lazily: they are opened after ownership, which is more urgent at start-up. */
+function openReadiness(
+  context: NodeContext,
+  failure: PersistentFailureDetector,
+  health: () => HealthMonitor,
   live: () => RedisConnection,
-): Fitness {
-  const { own, clock } = parts;
-  return new Fitness({
+): Readiness {
+  const { own, clock } = context;
+  return new Readiness({
     readSelfTest: async () => {
-      const text = await live().ask('tell the self-test', (client) => client.hGet('facts/selfTest', own.id));
+      const text = await live().request('tell the self-test', (client) =>
+        client.hGet('facts/selfTest', own.id),
+      );
       return text ?? undefined;
     },
-    hasTwin: () => parts.interface.hasTwin(own.address),
+    hasDuplicateNode: () => context.interface.hasDuplicateNode(own.address),
     findFault: () => findFault(health(), failure),
     clock,
   });
 }
 
-/** @param live this node's own live state */
-function openHealthWatch(parts: Parts, live: RedisConnection): HealthWatch {
-  const { site, node, own, clock } = parts;
+/** @param live Connection to this node's own Redis. */
+function openHealthMonitor(context: NodeContext, live: RedisConnection): HealthMonitor {
+  const { site, node, own, clock } = context;
   const store = new RqliteClient({ host: own.address, port: site.ports.rqliteHttp, clock });
   const hasPartner = findPartner(site, own.id) !== undefined;
   const probes: DaemonProbe[] = [
@@ -237,43 +240,46 @@ function openHealthWatch(parts: Parts, live: RedisConnection): HealthWatch {
     rtpengineProbe(site.ports.rtpengineHttp),
     listenerProbe('sip-engine', { host: LOOPBACK, port: site.ports.control }),
     listenerProbe('calls', { path: `${node.paths.run}/calls/admin.sock` }),
-    ...(hasPartner ? [redisPartnerProbe(openRedis(parts, site.ports.redisPartner), clock)] : []),
+    ...(hasPartner ? [redisPartnerProbe(openRedis(context, site.ports.redisPartner), clock)] : []),
     ...(hasPartner ? [keepalivedProbe(vrrpFiles(node))] : []),
   ];
-  return new HealthWatch(probes, clock);
+  return new HealthMonitor(probes, clock);
 }
 
-/** Nodes without a panel that could say how they are. */
-function openVoterWatch({ site, clock }: Parts): HealthWatch {
+/** Monitors the witness nodes, which have no panel to report their own health. */
+function openVoterMonitor({ site, clock }: NodeContext): HealthMonitor {
   const witnesses = site.nodes.filter(({ role }) => role === 'witness');
   const probes = witnesses.map(({ id, address }) => {
     const store = new RqliteClient({ host: address, port: site.ports.rqliteHttp, clock });
     return { ...rqliteProbe(store), name: id };
   });
-  return new HealthWatch(probes, clock);
+  return new HealthMonitor(probes, clock);
 }
 
 function reportFile({ paths }: Documents['node']): string {
   return `${paths.run}/node/status.json`;
 }
 
-interface Said {
-  readonly health: HealthWatch;
-  readonly majority: MajorityWatch;
-  readonly voters: HealthWatch;
+interface Monitors {
+  readonly health: HealthMonitor;
+  readonly majority: QuorumMonitor;
+  readonly voters: HealthMonitor;
   readonly ownership: Ownership | null;
-  readonly standing: StandingWatch | undefined;
-  /** Null as `ownership`. */
+  readonly standing: SiteRoleMonitor | undefined;
+  /** Null whenever `ownership` is null. */
   readonly handOver: HandOver | null;
 }
 
-function describe(parts: Parts, { health, voters, ownership, standing, handOver }: Said): NodeReport {
-  const { own } = parts;
+function describe(
+  context: NodeContext,
+  { health, voters, ownership, standing, handOver }: Monitors,
+): NodeReport {
+  const { own } = context;
   const sole = own.serviceAddress === undefined ? [] : [own.serviceAddress];
   const known = ownership?.status() ?? [];
   const serviceAddresses =
     ownership === null
-      ? sole.map((address) => ({ address, isHeld: parts.interface.has(address) }))
+      ? sole.map((address) => ({ address, isHeld: context.interface.has(address) }))
       : known.map(({ address, isMaster, isOnInterface, isPathLost, generation }) => ({
           address,
           isHeld: isMaster && isOnInterface,
@@ -291,7 +297,7 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
     daemons,
     serviceAddresses,
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
-    islandSinceWallMs: standing?.islandSinceWallMs ?? null,
+    isolatedSinceWallMs: standing?.isolatedSinceWallMs ?? null,
     isFenced: standing?.standing === 'fenced',
   };
 }
@@ -317,50 +323,50 @@ async function move(ownership: Ownership | null, params: RpcParams, id: string):
   return { moved: home };
 }
 
-async function restart({ site, node, clock }: Parts, { service }: RpcParams): Promise<unknown> {
+async function restart({ site, node, clock }: NodeContext, { service }: RpcParams): Promise<unknown> {
   const planned = planServices(site, node).map(({ name }) => name);
   const services = RESTARTABLE.filter((name) => planned.includes(name));
-  await orderRestart(service, { folder: restartFolder(node), services, clock });
+  await requestRestart(service, { folder: restartFolder(node), services, clock });
   return { restarted: service };
 }
 
-async function restartRelay(parts: Parts): Promise<void> {
-  const { log } = parts;
+async function restartRelay(context: NodeContext): Promise<void> {
+  const { log } = context;
   log.error('the media relay has stood still, and its calls are silent: it is started anew');
   for (let triesLeft = RESTART_TRIES; triesLeft > 0; triesLeft -= 1) {
     try {
-      await restart(parts, { service: 'rtpengine' });
+      await restart(context, { service: 'rtpengine' });
       return;
     } catch (error) {
-      // A node that has just stood still itself takes orders late.
+      // A node that has just been stalled as a whole picks up restart requests late.
       log.error({ err: error, triesLeft }, 'the media relay was not started anew');
     }
   }
 }
 
-/** Every second, for the panel: how the node is. */
+/** Runs the health checks and writes the node report for the panel, once a second. */
 async function keepReporting(
-  parts: Parts,
-  fitness: Fitness,
-  failure: LastingFailure,
-  said: Said,
+  context: NodeContext,
+  readiness: Readiness,
+  failure: PersistentFailureDetector,
+  monitors: Monitors,
 ): Promise<never> {
-  const path = reportFile(parts.node);
-  const { clock, log } = parts;
-  const relay = new StuckRelay(clock);
+  const path = reportFile(context.node);
+  const { clock, log } = context;
+  const relay = new RelayStallDetector(clock);
   let isFailing = false;
   for (;;) {
     await Promise.all([
-      said.health.look(),
-      said.voters.look(),
-      said.ownership === null ? undefined : fitness.look(),
+      monitors.health.check(),
+      monitors.voters.check(),
+      monitors.ownership === null ? undefined : readiness.check(),
     ]);
-    failure.look(said.health.last);
-    said.majority.look(said.health.last);
-    said.handOver?.look(failure);
-    if (relay.look(said.health.last)) void restartRelay(parts);
+    failure.observe(monitors.health.last);
+    monitors.majority.observe(monitors.health.last);
+    monitors.handOver?.check(failure);
+    if (relay.observe(monitors.health.last)) void restartRelay(context);
     try {
-      await writeNodeReport(path, describe(parts, said));
+      await writeNodeReport(path, describe(context, monitors));
       isFailing = false;
     } catch (error) {
       if (!isFailing) log.warn({ err: error }, 'node report cannot be written, not logged again');
@@ -370,40 +376,43 @@ async function keepReporting(
   }
 }
 
-/** Rule 11: nothing replaces the copy of the partner's live state before its calls go on here. */
-async function keepCopy(parts: Parts, ownership: Ownership): Promise<never> {
-  const { site, own, clock, log } = parts;
-  const kept = new KeptCopy({
-    own: openRedis(parts, site.ports.redisOwn),
-    copy: openRedis(parts, site.ports.redisPartner),
-    password: parts.password,
+/**
+ * Continuity rule 11: the replica of the partner's live state must not be replaced before the partner's calls are
+ * adopted here.
+ */
+async function guardReplica(context: NodeContext, ownership: Ownership): Promise<never> {
+  const { site, own, clock, log } = context;
+  const guard = new ReplicaGuard({
+    own: openRedis(context, site.ports.redisOwn),
+    copy: openRedis(context, site.ports.redisPartner),
+    password: context.password,
     clock,
     log,
   });
   for (;;) {
     const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
-    await kept.look(held).catch((error: unknown) => {
+    await guard.check(held).catch((error: unknown) => {
       log.debug({ err: error }, 'live state is away, its copy stays as it is');
     });
-    await clock.sleep(COPY_INTERVAL_MS);
+    await clock.sleep(REPLICA_CHECK_INTERVAL_MS);
   }
 }
 
-/** Waits for nothing but the interface: no daemon that hangs keeps the address off it. */
-async function keepSoleAddress(parts: Parts, address: string): Promise<never> {
+/** Keeps the address on the interface. The loop depends on no daemon, so a hung daemon cannot block it. */
+async function keepSoleAddress(context: NodeContext, address: string): Promise<never> {
   for (;;) {
-    await ensureSoleAddress(address, parts.interface, parts.log);
-    await parts.clock.sleep(HEALTH_INTERVAL_MS);
+    await ensureSoleAddress(address, context.interface, context.log);
+    await context.clock.sleep(HEALTH_INTERVAL_MS);
   }
 }
 
 async function main(): Promise<void> {
-  const documents = await readDocuments(process.argv.slice(2));
+  const documents = await readConfigs(process.argv.slice(2));
   const { node, own } = documents;
   const clock = new RealClock();
   const log = openLog({ name: 'node', node: own.id, level: node.logLevel });
   const password = await readFile(liveStateFiles(node).passwordOfNode, 'utf8');
-  const parts: Parts = {
+  const context: NodeContext = {
     ...documents,
     clock,
     log,
@@ -413,48 +422,50 @@ async function main(): Promise<void> {
   };
   const nextId = createIdSource({ node: own.id, clock, rng: systemRng() });
 
-  const failure = new LastingFailure();
-  const fitness = openFitness(
-    parts,
+  const failure = new PersistentFailureDetector();
+  const readiness = openReadiness(
+    context,
     failure,
     () => health,
     () => live,
   );
   const late: { ownership?: Ownership | null } = {};
-  // Before the partner hears anything of this node: two that were switched on together must not believe each other.
-  const standing = await openStanding(parts, () => late.ownership?.isPartnerFull === true);
-  const majority = new MajorityWatch(clock);
-  const ownership = await openOwnership(parts, fitness, standing, majority);
+  // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
+  // each other.
+  const standing = await openSiteRole(context, () => late.ownership?.isPartnerFull === true);
+  const majority = new QuorumMonitor(clock);
+  const ownership = await openOwnership(context, readiness, standing, majority);
   late.ownership = ownership;
-  const live = openRedis(parts, documents.site.ports.redisOwn);
-  const health = openHealthWatch(parts, live);
+  const live = openRedis(context, documents.site.ports.redisOwn);
+  const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
-  const said = { health, majority, voters: openVoterWatch(parts), ownership, standing, handOver };
+  const monitors = { health, majority, voters: openVoterMonitor(context), ownership, standing, handOver };
   const methods: RpcMethods = {
     confirm: () => {
       standing?.confirm();
       return { confirmed: own.id };
     },
-    status: () => ({ ...describe(parts, said), ownership: ownership?.status() ?? [] }),
+    status: () => ({ ...describe(context, monitors), ownership: ownership?.status() ?? [] }),
     move: (params) => move(ownership, params, nextId()),
-    restart: (params) => restart(parts, params),
+    restart: (params) => restart(context, params),
   };
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
-  void keepReporting(parts, fitness, failure, said);
-  if (ownership !== null) void keepCopy(parts, ownership);
-  if (ownership === null && own.serviceAddress !== undefined) void keepSoleAddress(parts, own.serviceAddress);
+  void keepReporting(context, readiness, failure, monitors);
+  if (ownership !== null) void guardReplica(context, ownership);
+  if (ownership === null && own.serviceAddress !== undefined)
+    void keepSoleAddress(context, own.serviceAddress);
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready('node service decides');
   notify.startWatchdog(async () => {
-    await callRpc({ path: socket, method: 'status', deadlineMs: ALIVE_MS_MAX, clock });
-    return (ownership?.sinceLookMs ?? 0) < ALIVE_MS_MAX;
+    await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
+    return (ownership?.sincePollMs ?? 0) < LIVENESS_TIMEOUT_MS;
   });
 
   process.once('SIGTERM', () => {
-    // The addresses stay where they are: keepalived goes on with what it was told last.
+    // The addresses stay where they are, because keepalived keeps its last weights.
     ownership?.stop();
     standing?.stop();
     notify.stop();

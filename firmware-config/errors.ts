@@ -1,4 +1,4 @@
-/** Operating errors of firmware-config. */
+/** Error catalogue for firmware-config. */
 import { defineErrors } from '../cluster/base/errors.js';
 
 export const configErrors = defineErrors({

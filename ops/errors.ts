@@ -1,4 +1,4 @@
-/** Operating errors of ops: what a person who starts or operates a box can meet, with the next step. */
+/** Error catalogue of `ops`: errors from starting or operating a lab site, each with the operator's next action. */
 import { defineErrors } from '../cluster/base/errors.js';
 
 export const opsErrors = defineErrors({

@@ -1,4 +1,4 @@
-/** Operating errors of web-admin: what a person meets who starts the panel or asks it for something. */
+/** Error catalogue of web-admin: the operational errors of panel start-up and requests. */
 import { defineErrors } from '../cluster/base/errors.js';
 
 export const panelErrors = defineErrors({
@@ -170,7 +170,7 @@ export const panelErrors = defineErrors({
   },
 });
 
-/** HTTP status by code; what is not here is 400, or 503 when it may succeed later. */
+/** HTTP status by error code. Unlisted codes map to 503 if they are retryable and to 400 otherwise. */
 export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NO_SUCH_PAGE: 404,
   PANEL_NOT_FOUND: 404,
@@ -204,7 +204,7 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   STORE_NO_SUCH_DOCUMENT: 404,
 };
 
-/** The field of a form at which it is said; of each other one the whole form is wrong. */
+/** The form field on which each error is shown. Unlisted errors apply to the whole form. */
 export const FIELD_OF_ERROR: Readonly<Record<string, string>> = {
   PANEL_NAME_TAKEN: 'name',
   PANEL_NUMBER_TAKEN: 'id',

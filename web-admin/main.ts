@@ -1,9 +1,10 @@
 /**
- * The panel of one node: parse, open, listen, announce ready, wait, stop.
+ * Entry point of a node's admin panel.
  *
  *     node dist/web-admin/main.js --site <site document> --node <node document>
  *
- * Invariant: no call depends on it, and it starts, logs people in and shows this node with no store and no other node.
+ * Invariant: no call depends on the panel, and it can start, log users in and show this node without the store or any
+ * other node.
  */
 import { readFile } from 'node:fs/promises';
 import { RealClock, type Clock } from '../cluster/base/clock.js';
@@ -12,7 +13,7 @@ import { createIdSource } from '../cluster/base/ids.js';
 import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
-import { isIsland } from '../cluster/site-role/site-role-monitor.js';
+import { isIsolated } from '../cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '../cluster/store/batching-writer.js';
 import { FailoverStore } from '../cluster/store/failover-store.js';
 import { DiskJournalFiles } from '../cluster/store/journal-files.js';
@@ -21,45 +22,45 @@ import { Outbox } from '../cluster/store/outbox.js';
 import { OutboxIdentity } from '../cluster/store/identity/outbox-identity.js';
 import { planPanelStatements } from '../cluster/store/identity/plan-panel-statements.js';
 import { RefusedFile } from '../cluster/store/refused-file.js';
-import { RqliteCallRecords } from '../cluster/store/cdr/rqlite-cdrs.js';
-import { RqliteConfigurationDocuments } from '../cluster/store/config/rqlite-config-versions.js';
+import { RqliteCdrs } from '../cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteConfigVersions } from '../cluster/store/config/rqlite-config-versions.js';
 import { RqliteClient } from '../cluster/store/rqlite-client.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
-import { readDocuments, type Documents } from '../firmware-config/load/read-config.js';
-import { standingFile } from '../firmware-config/paths/site-role-file.js';
+import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
+import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
-import { whoRuns } from '../ops/schedule/choose-runner.js';
+import { findTaskRunner } from '../ops/schedule/choose-runner.js';
 import { answersHealthz } from './http/answers-healthz.js';
 import { panelErrors } from './errors.js';
 import { FileStatusSource } from './site-state/file-status-source.js';
-import { CopyFile } from './auth/identity-cache-file.js';
+import { IdentityCacheFile } from './auth/identity-cache-file.js';
 import { FirstCode } from './auth/first-code.js';
-import { IdentityBook } from './auth/identity-cache.js';
-import { Identity, type House } from './auth/identity.js';
+import { IdentityCache } from './auth/identity-cache.js';
+import { Identity, type IdentityProviders } from './auth/identity.js';
 import { LdapDirectory } from './auth/ldap-directory.js';
 import { OidcSignIn } from './auth/oidc-sign-in.js';
 import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
 import { HttpsPeers } from './site-state/https-peers.js';
-import { LiveWatch } from './site-state/live-monitor.js';
-import { openLocalOrders } from './site-state/local-commands.js';
-import { MachineWatch } from './site-state/host-facts.js';
-import { openPanelKeys, PublicKeys, untilDone } from './auth/panel-keys.js';
-import { PromptBook } from './features/prompts/prompt-store.js';
+import { LiveMonitor } from './site-state/live-monitor.js';
+import { openLocalCommands } from './site-state/local-commands.js';
+import { MachineMonitor } from './site-state/host-facts.js';
+import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js';
+import { PromptStore } from './features/prompts/prompt-store.js';
 import { PromptFolder } from './features/prompts/prompt-folder.js';
 import { RecordingFolder } from './features/prompts/recording-folder.js';
 import { buildServer, type PanelOptions } from './server.js';
 
-/** A service address comes and goes: listening on every address means that it is answered from its first packet. */
+/** Listen on all addresses, so that a service address is served as soon as it moves to this node. */
 const EVERY_ADDRESS = '0.0.0.0';
-const STOP_MS_MAX = 2000;
-const STORE_MS_MAX = 3000;
-const RECORDS_MS_MAX = 5000;
+const STOP_TIMEOUT_MS = 2000;
+const STORE_TIMEOUT_MS = 3000;
+const RECORDS_TIMEOUT_MS = 5000;
 const GATHER_MS = 200;
 
 interface Parts extends Documents {
@@ -74,7 +75,7 @@ function openStore({ site, node, own, clock }: Parts): FailoverStore {
     new RqliteClient({ host, port: site.ports.rqliteHttp, clock });
   return new FailoverStore({
     stores: [clientOf(own.address), ...others.map(clientOf)],
-    isClosed: () => isIsland(standingFile(node)),
+    isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
 }
@@ -91,7 +92,7 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
     plan: planPanelStatements,
     gatherMs: GATHER_MS,
     migrate: async () => {
-      await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_MS_MAX });
+      await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
     },
     refused: new RefusedFile(files),
   });
@@ -99,7 +100,7 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
   return outbox;
 }
 
-function openHouse({ site, clock, log }: Parts): House {
+function openIdentityProviders({ site, clock, log }: Parts): IdentityProviders {
   const { signIn: settings = {} } = site;
   const { ldap, oidc } = settings;
   return {
@@ -124,8 +125,8 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     readFile(files.tlsCertificate, 'utf8'),
     readFile(files.firstCodeKey, 'utf8'),
   ]);
-  const accounts = new RqliteIdentity({ store, clock, deadlineMs: STORE_MS_MAX });
-  const book = new IdentityBook({ store: accounts, file: new CopyFile(files.copy), clock, log });
+  const accounts = new RqliteIdentity({ store, clock, deadlineMs: STORE_TIMEOUT_MS });
+  const book = new IdentityCache({ store: accounts, file: new IdentityCacheFile(files.copy), clock, log });
   await book.open();
   const publicKeys = new PublicKeys();
   const tokens = new SessionTokens({
@@ -139,9 +140,9 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
       },
     },
   });
-  void untilDone(
+  void retryUntilDone(
     async () => {
-      await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_MS_MAX });
+      await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
       await accounts.putNode({ nodeId: own.id, tokenKey: keys.publicKey, certificate: cert });
     },
     clock,
@@ -160,7 +161,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     journal: new OutboxIdentity(await openJournal(parts, store)),
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
-    house: openHouse(parts),
+    house: openIdentityProviders(parts),
     nextId: createIdSource({ node: own.id, clock, rng }),
   });
   return { identity, tls: { key, cert }, firstCode };
@@ -170,7 +171,7 @@ function openPrompts(
   { site, node, own, clock, log }: Parts,
   store: FailoverStore,
   peers: HttpsPeers,
-): PromptBook {
+): PromptStore {
   const others = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full').map(({ id }) => id);
   const fetch = async (sha256: string): Promise<Buffer | undefined> => {
     for (const id of others) {
@@ -179,19 +180,19 @@ function openPrompts(
     }
     return undefined;
   };
-  return new PromptBook({
+  return new PromptStore({
     builtIn: new PromptFolder(`${node.paths.wardline}/artefacts/prompts`),
     folder: new RecordingFolder(panelFiles(node)),
-    documents: new RqliteConfigurationDocuments({ store, clock, deadlineMs: STORE_MS_MAX }),
+    documents: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
     fetch,
     clock,
     log: log.child({ part: 'prompts' }),
   });
 }
 
-function openMachine({ site, node, own, clock }: Parts): MachineWatch {
+function openMachine({ site, node, own, clock }: Parts): MachineMonitor {
   const { panel, sipTls } = site.ports;
-  return new MachineWatch({
+  return new MachineMonitor({
     dataFolder: node.paths.data,
     address: own.address,
     clock,
@@ -228,7 +229,7 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
 }
 
 async function main(): Promise<void> {
-  const documents = await readDocuments(process.argv.slice(2));
+  const documents = await readConfigs(process.argv.slice(2));
   const { site, node, own } = documents;
   const clock = new RealClock();
   const rng = systemRng();
@@ -240,11 +241,11 @@ async function main(): Promise<void> {
   const { identity, tls, firstCode } = await openIdentity(parts, store, stop.signal);
   const { book, tokens } = identity.options;
   const status = new FileStatusSource({ path: `${node.paths.run}/node/status.json`, clock });
-  const orders = openLocalOrders({ runFolder: node.paths.run, clock });
+  const orders = openLocalCommands({ runFolder: node.paths.run, clock });
   const peers = new HttpsPeers({ site, book, tokens });
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
-  const live = new LiveWatch({
+  const live = new LiveMonitor({
     site,
     node: own.id,
     orders,
@@ -256,17 +257,18 @@ async function main(): Promise<void> {
     clock,
     log,
   });
-  const records = new RqliteCallRecords({ store, deadlineMs: RECORDS_MS_MAX });
+  const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
   const server = buildServer(
     { status, identity, live, orders, peers, records, prompts, clock, log },
     await panelOptions(parts, tls),
   );
   live.start();
   await prompts.start();
-  // While its line is cut, the DR site sees nobody else: the carrier would bring its test calls to the house as emergencies.
-  const isOurs = (): boolean => own.place === 'site' && whoRuns(live.picture().addresses) === own.id;
+  // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
+  // test calls to the primary site as real emergencies.
+  const isOurs = (): boolean => own.place === 'site' && findTaskRunner(live.picture().addresses) === own.id;
   const ask: TestCallsTaskOptions['ask'] = (method, params) => orders.ask('calls', method, params);
-  const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_MS_MAX });
+  const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const tasks = startSchedule(
     [
       testCallsTask({ ask, isOurs, wallMs: () => clock.wallMs(), log }),
@@ -276,7 +278,7 @@ async function main(): Promise<void> {
     log.child({ part: 'schedule' }),
   );
   if (identity.isFirst)
-    // For whoever has just set up the site; worthless from the first account on.
+    // The code is for the installer. It becomes invalid once the first account exists.
     process.stdout.write(
       `no account yet: open the panel and make the first with the one-time code ${firstCode.text}\n`,
     );
@@ -301,7 +303,7 @@ async function main(): Promise<void> {
     machine.stop();
     book.stop();
     peers.close();
-    clock.schedule(STOP_MS_MAX, () => process.exit(1));
+    clock.schedule(STOP_TIMEOUT_MS, () => process.exit(1));
     void server.close().then(() => process.exit(0));
   });
 }

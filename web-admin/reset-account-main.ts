@@ -1,5 +1,5 @@
 /**
- * Lets somebody in again who has lost his second factor or his password (docs/panel.md). For root, on any node:
+ * Resets the account of a user who has lost the password or 2FA device (docs/panel.md). Run it as root on any node:
  *
  *     node dist/web-admin/reset-account-main.js SITE.json NODE.json NAME
  */
@@ -12,11 +12,11 @@ import { OutboxIdentity } from '../cluster/store/identity/outbox-identity.js';
 import { planPanelStatements } from '../cluster/store/identity/plan-panel-statements.js';
 import { RqliteClient } from '../cluster/store/rqlite-client.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
-import { readDocuments } from '../firmware-config/load/read-config.js';
+import { readConfigs } from '../firmware-config/load/read-config.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { resetAccount } from './auth/reset-account.js';
 
-const STORE_MS_MAX = 5000;
+const STORE_TIMEOUT_MS = 5000;
 const PASSWORD_BYTES = 12;
 
 async function main(): Promise<number> {
@@ -25,20 +25,20 @@ async function main(): Promise<number> {
     process.stderr.write('usage: reset-account-main.js SITE.json NODE.json NAME\n');
     return 2;
   }
-  const { site, own } = await readDocuments(['--site', sitePath, '--node', nodePath]);
+  const { site, own } = await readConfigs(['--site', sitePath, '--node', nodePath]);
   const [clock, rng] = [new RealClock(), systemRng()];
   const store = new RqliteClient({ host: own.address, port: site.ports.rqliteHttp, clock });
   const entries: OutboxEntry[] = [];
   const password = Buffer.from(rng.bytes(PASSWORD_BYTES)).toString('base64url');
   const account = await resetAccount(name, password, {
-    store: new RqliteIdentity({ store, clock, deadlineMs: STORE_MS_MAX }),
+    store: new RqliteIdentity({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
     journal: new OutboxIdentity({ put: (entry) => void entries.push(entry) }),
     passwords: argon2Passwords,
     nextId: createIdSource({ node: own.id, clock, rng }),
     node: own.id,
     clock,
   });
-  await store.execute(entries.flatMap(planPanelStatements), STORE_MS_MAX);
+  await store.execute(entries.flatMap(planPanelStatements), STORE_TIMEOUT_MS);
   const how = account.passwordHash === undefined ? 'his own password' : `the password ${password}`;
   process.stdout.write(`${account.name} logs in with ${how} and enrols a new second factor\n`);
   return 0;

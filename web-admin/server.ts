@@ -1,6 +1,6 @@
 /**
- * The HTTP side of the panel. What it shows it reads from the processes of the nodes; what it changes it orders from
- * them. Nothing on the path of a call depends on it.
+ * The panel's HTTP server. It reads state from the nodes' processes and sends changes to them as commands. Nothing on
+ * the call path depends on it.
  */
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
@@ -18,25 +18,25 @@ import {
 } from 'fastify';
 import type { Clock } from '../cluster/base/clock.js';
 import type { Log } from '../cluster/base/log.js';
-import type { CallRecordReadPort } from '../cluster/store/cdr/cdr-read-port.js';
+import type { CdrReadPort } from '../cluster/store/cdr/cdr-read-port.js';
 import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { renderApiPage } from './http/api-page.js';
-import { VIEWERS_AND_PROGRAMS } from './http/endpoint.js';
+import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
-import { answerError, answerNotFound } from './http/error-responses.js';
+import { sendError, sendNotFound } from './http/error-responses.js';
 import { panelErrors } from './errors.js';
 import type { Identity } from './auth/identity.js';
-import type { LiveWatch, OrdersPort, PeersPort } from './site-state/live-monitor.js';
+import type { LiveMonitor, CommandsPort, PeersPort } from './site-state/live-monitor.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import type { PromptsPort } from './features/prompts/prompt-port.js';
 import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
-import { addDocumentRoutes } from './features/config-versions/routes.js';
-import { addPeopleRoutes } from './features/agents/routes.js';
+import { addConfigRoutes } from './features/config-versions/routes.js';
+import { addAgentRoutes } from './features/agents/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
-import { RouteBook } from './http/route-registry.js';
+import { RouteRegistry } from './http/route-registry.js';
 import { addSessionRoutes } from './features/login/routes.js';
 import { addSiteRoutes } from './features/nodes/routes.js';
 import type { StatusSourcePort } from './site-state/status-source.js';
@@ -44,10 +44,10 @@ import type { StatusSourcePort } from './site-state/status-source.js';
 export interface PanelDependencies {
   readonly status: StatusSourcePort;
   readonly identity: Identity;
-  readonly live: LiveWatch;
-  readonly orders: OrdersPort;
+  readonly live: LiveMonitor;
+  readonly orders: CommandsPort;
   readonly peers: PeersPort;
-  readonly records: CallRecordReadPort;
+  readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
   readonly clock: Clock;
   readonly log: Log;
@@ -55,23 +55,25 @@ export interface PanelDependencies {
 
 export interface PanelOptions {
   readonly node: PanelNode;
-  /** Service address to the id of its home node, of the whole site. */
+  /** Home node IDs of the whole site, keyed by service address. */
   readonly homes: ReadonlyMap<string, string>;
   readonly settings: SettingsView;
-  /** Without it plain HTTP is spoken, in which nobody can log in. */
+  /** Without it the server uses plain HTTP, over which users cannot log in. */
   readonly tls?: { readonly key: string; readonly cert: string };
-  /** What the build has made of web-admin/ui; without it / shows the state of the node only. */
+  /** The build output of web-admin/pages. Without it, / serves only the node status page. */
   readonly pages?: { readonly folder: string; readonly template: string };
 }
 
-/** Of a form. What is wrong with a body is told for each of its fields: one of many would keep the panel busy. */
+/** Default body limit. Validation reports every invalid field, so a body with very many would tie up the panel. */
 const BODY_BYTES_MAX = 32 * 1024;
 const REQUEST_TIMEOUT_MS = 10_000;
-/** Of one address. Many people may sit behind it; a program that goes mad is held back. */
+/**
+ * Rate limit per client address. It is high because many users may share an address, and only stops runaway clients.
+ */
 const REQUESTS_MAX = { max: 30_000, timeWindow: 60_000 } as const;
 const ASSET_DAYS = 365;
-/** As Vite writes it where a nonce belongs. */
-const NONCE_PLACE = '__NONCE__';
+/** The nonce placeholder in Vite's HTML output. */
+const NONCE_PLACEHOLDER = '__NONCE__';
 
 const POLICY = {
   'default-src': ["'none'"],
@@ -86,10 +88,10 @@ const POLICY = {
   'frame-ancestors': ["'none'"],
 };
 
-/** What helmet has not; and all that an answer has that was given before any plugin. */
+/** Headers that helmet does not set. `EARLY_HEADERS` adds those needed by responses sent before any plugin runs. */
 const OWN_HEADERS = {
   'permissions-policy': 'camera=(), microphone=(), geolocation=()',
-  // Answers differ by the moment, the node and the person.
+  // Responses vary by time, node and user.
   'cache-control': 'no-store',
 } as const;
 const EARLY_HEADERS = {
@@ -122,7 +124,7 @@ async function addSecurity(server: FastifyInstance): Promise<void> {
     errorResponseBuilder: (_request, { ttl }) =>
       panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: Math.ceil(ttl / 1000) }),
   });
-  // Of a route's own it would come after `guardRoutes`, and whoever is refused there could go on for ever.
+  // A per-route limit would run after `guardRoutes`, so rejected requests would never be limited.
   server.addHook('onRequest', server.rateLimit());
 }
 
@@ -152,19 +154,24 @@ async function addPages(server: FastifyInstance, options: PanelOptions, show: Pa
     root: `${pages.folder}/assets`,
     prefix: '/assets/',
     preCompressed: true,
-    // Their names are made of their content.
+    // Asset names contain a content hash.
     immutable: true,
     maxAge: ASSET_DAYS * 86_400_000,
     index: false,
   });
   server.get('/', { config: { access }, schema: { hide: true } }, (_request, reply) =>
-    reply.type('text/html; charset=utf-8').send(pages.template.replaceAll(NONCE_PLACE, oneNonce(reply))),
+    reply
+      .type('text/html; charset=utf-8')
+      .send(pages.template.replaceAll(NONCE_PLACEHOLDER, oneNonce(reply))),
   );
 }
 
 type PageMaker = (request: FastifyRequest, reply: FastifyReply) => Promise<string>;
 
-/** Two are made; ours has one for both, so the policy is written again with it. */
+/**
+ * Helmet generates separate script and style nonces, but the pages use one for both. Rewrites the policy to use that
+ * one and returns it.
+ */
 function oneNonce(reply: FastifyReply): string {
   const { script, style } = reply.cspNonce;
   const policy = String(reply.getHeader('content-security-policy') ?? '');
@@ -172,25 +179,24 @@ function oneNonce(reply: FastifyReply): string {
   return script;
 }
 
-/**
- * @returns a Fastify server that does not listen yet
- */
+/** Builds the panel's Fastify server, which is not listening yet. */
 export function buildServer(deps: PanelDependencies, options: PanelOptions): FastifyInstance {
   const server: FastifyInstance = fastify({
     loggerInstance: deps.log,
-    // One line per request from every open page every two seconds would bury what matters.
+    // Request logging would bury important lines, because every open page polls every two seconds.
     logController: new LogController({ disableRequestLogging: true }),
     bodyLimit: BODY_BYTES_MAX,
     serverFactory: (listener) => makeHttpServer(options.tls, listener),
-    // A closing node must not wait for browsers that keep their connections.
+    // Shutdown must not wait for browsers' keep-alive connections.
     forceCloseConnections: true,
-    // What is unknown, or of another type, is refused and not made to fit; a form is told all that is wrong with it at once.
+    // Reject unknown fields and wrong types rather than removing or coercing them, and report all errors of a form at
+    // once.
     ajv: {
       customOptions: { removeAdditional: false, coerceTypes: false, allErrors: true, verbose: true },
     },
     frameworkErrors: (error, request, reply) => {
       void reply.headers(EARLY_HEADERS);
-      answerError(error, request, reply);
+      sendError(error, request, reply);
     },
   }) as unknown as FastifyInstance;
   const readStatus = async (request: FastifyRequest): Promise<PanelStatus> =>
@@ -204,39 +210,39 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     void reply.type('text/html; charset=utf-8');
     return renderPage(await readStatus(request), oneNonce(reply));
   };
-  server.setNotFoundHandler(answerNotFound);
-  server.setErrorHandler(answerError);
+  server.setNotFoundHandler(sendNotFound);
+  server.setErrorHandler(sendError);
   server.addHook('onRequest', (_request, reply, done) => {
     void reply.headers(OWN_HEADERS);
     done();
   });
   const addAll = async (scope: FastifyInstance): Promise<void> => {
     await addSecurity(scope);
-    // Behind the plugin that reads cookies.
+    // This must come after the cookie plugin.
     guardRoutes(scope, { identity: deps.identity, tokens: deps.identity.options.tokens });
     await addDescription(scope, options);
     await addPages(scope, options, showStatus);
     scope.addContentTypeParser('audio/wav', { parseAs: 'buffer' }, (_request, body, done) => {
       done(null, body);
     });
-    const book = new RouteBook(scope);
+    const routes = new RouteRegistry(scope);
     const parts = { ...deps, settings: options.settings, readStatus };
-    addSessionRoutes(book, parts);
-    addAccountRoutes(book, parts);
-    addApprovalRoutes(book, parts);
-    addCallRoutes(book, parts);
-    addSiteRoutes(book, parts);
-    addDocumentRoutes(book, parts);
-    addPromptRoutes(book, parts);
-    addPeopleRoutes(book, parts);
-    book.close();
-    const forViewers = { config: { access: VIEWERS_AND_PROGRAMS }, schema: { hide: true } };
+    addSessionRoutes(routes, parts);
+    addAccountRoutes(routes, parts);
+    addApprovalRoutes(routes, parts);
+    addCallRoutes(routes, parts);
+    addSiteRoutes(routes, parts);
+    addConfigRoutes(routes, parts);
+    addPromptRoutes(routes, parts);
+    addAgentRoutes(routes, parts);
+    routes.close();
+    const forViewers = { config: { access: VIEWERS_AND_API_CLIENTS }, schema: { hide: true } };
     scope.get('/api/openapi.json', forViewers, () => scope.swagger());
     scope.get('/api', forViewers, (_request, reply) =>
       reply.type('text/html; charset=utf-8').send(renderApiPage(oneNonce(reply))),
     );
   };
-  // In no scope of its own, so that what is not found has the headers of the plugins, too.
+  // Skip encapsulation, so that 404 responses also get the plugins' headers.
   void server.register(Object.assign(addAll, { [Symbol.for('skip-override')]: true }));
   return server;
 }

@@ -1,19 +1,20 @@
 /**
- * All calls of this node: who calls is found out, routed, and handed to its own machine; queues, seats, keys and
- * triggers find their call here. One call that goes wrong is ended; the others do not notice.
+ * Manages all calls on this node: identifies the caller, routes the call and hands it to its own state machine. Queue,
+ * seat, DTMF and trigger events are delivered to their call here. A call that fails is ended without affecting the
+ * others.
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { Rng } from '../../cluster/base/rng.js';
 import { normaliseNumber } from '../../cluster/base/telephone-number.js';
-import type { LiveFactsPort } from '../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../cluster/live-state/live-records-port.js';
 import type { Telephony, TelephonySeat } from '../../firmware-config/schema/telephony.js';
 import type {
   CallEvent,
   CallState,
   CallStep,
   EndReason,
-  KeptPlace,
+  CallbackRequest,
   Leg,
   Party,
   Place,
@@ -37,18 +38,18 @@ import type {
   SignallingListener,
   SignallingPort,
 } from './ports/signalling-port.js';
-import { CallbackDesk, numberOf } from './callbacks/callback-service.js';
-import { findExcess, mayTransfer } from './inbound/model/call-limits.js';
-import { ClosingTime } from './acd/after-hours.js';
-import { Dispatcher } from './acd/acd.js';
-import { LateOffers } from './inbound/delayed-offers.js';
-import { offerToTalk } from './media/sdp.js';
-import { LoadWatch } from './inbound/overload-control.js';
+import { CallbackService, numberOf } from './callbacks/callback-service.js';
+import { findExceededLimit, mayTransfer } from './inbound/model/call-limits.js';
+import { AfterHours } from './acd/after-hours.js';
+import { Acd } from './acd/acd.js';
+import { DelayedOffers } from './inbound/delayed-offers.js';
+import { sendRecvOffer } from './media/sdp.js';
+import { OverloadControl } from './inbound/overload-control.js';
 import { localTimeOf } from './routing/local-time.js';
-import { obeyCommand } from './agents/forward-command.js';
+import { executeCommand } from './agents/forward-command.js';
 import { NO_LINK, Partner, type PartnerLink, type PartnerOptions } from './replication/partner-sync.js';
 import type { PartnerMessage } from './replication/partner-messages.js';
-import { moveTimes } from './calls/model/clock-offset.js';
+import { shiftTimestamps } from './calls/model/clock-offset.js';
 import { Peers } from './inbound/caller-identification.js';
 import {
   mayCallBack,
@@ -56,133 +57,156 @@ import {
   planRoute,
   planTransfer,
   type RoutePlan,
-  type RouteQuestion,
+  type RouteQuery,
 } from './routing/model/plan-route.js';
-import type { PromptFiles } from './prompts/prompt-resolver.js';
+import type { PromptResolver } from './prompts/prompt-resolver.js';
 import type { DispatchSettings } from './acd/model/dispatch-settings.js';
 import type { QueueEntry } from './acd/model/queue-entry.js';
 import { inOrder } from './acd/model/queue-order.js';
 import type { DispatchEffect } from './acd/model/dispatch-types.js';
 import { closedUntil } from './routing/model/business-hours.js';
-import type { RoutingDocument } from './routing/model/routing-types.js';
-import { RouteFinder, type ServiceAddresses } from './routing/destination-resolver.js';
-import { RunningCall, type CallHouse } from './calls/call-session.js';
-import { SeatBook } from './agents/seat-registry.js';
+import type { RoutingConfig } from './routing/model/routing-types.js';
+import { DestinationResolver, type ServiceAddresses } from './routing/destination-resolver.js';
+import { CallSession, type CallHouse } from './calls/call-session.js';
+import { SeatRegistry } from './agents/seat-registry.js';
 import { TestCalls, type TonePartyPort } from './diagnostics/test-calls.js';
 import { Triggers } from './routing/triggers.js';
-import { TrunkLines } from './trunks/trunk-capacity.js';
+import { TrunkCapacity } from './trunks/trunk-capacity.js';
 import { TrunkRegistrar, type TrunkRegistrarOptions } from './trunks/trunk-registration.js';
-import { TrunkWatch } from './trunks/trunk-monitor.js';
-import { Watchers } from './agents/blf-notifier.js';
-import { ServiceCall } from './agents/feature-code-call.js';
+import { TrunkMonitor } from './trunks/trunk-monitor.js';
+import { BlfNotifier } from './agents/blf-notifier.js';
+import { FeatureCodeCall } from './agents/feature-code-call.js';
 import type { Peer } from './routing/model/peer.js';
 import type { CallObserver } from './cdr/call-observer.js';
 
 export interface CallControlOptions {
   readonly node: string;
-  /** Of the DR site, which serves nothing but emergencies as long as nobody has promoted it (continuity rule 19e). */
+  /** True on a DR site that has not been promoted and therefore serves only emergencies (continuity rule 19e). */
   readonly isStandby: boolean;
-  /** Undefined: this node is alone. */
+  /** Undefined if this node has no partner. */
   readonly partner?: { readonly id: string; readonly link: PartnerLink };
-  /** Of the pair. */
+  /** Service addresses of both nodes, keyed by home node ID. */
   readonly serviceAddresses: ServiceAddresses;
   readonly telephony: Telephony;
-  readonly routing: RoutingDocument;
+  readonly routing: RoutingConfig;
   readonly dispatch: DispatchSettings;
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
-  readonly prompts: PromptFiles;
+  readonly prompts: PromptResolver;
   readonly observer: CallObserver;
-  readonly facts: Pick<LiveFactsPort, 'put' | 'remove'>;
+  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove'>;
   readonly nextCallId: () => string;
   readonly ports: TrunkRegistrarOptions['ports'];
-  /** Of trunks that ask for a password. */
+  /** Returns the credentials of a trunk that requires authentication. */
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
-  /** This node was switched on and may not do everything yet (cluster/site-role). */
-  readonly isIsland: () => Promise<boolean>;
-  /** The DR site serves the hospital: carriers are to bring their callers there (continuity rule 7). */
+  /** Whether this node is isolated: it has started but is not yet cleared for full service (cluster/standing). */
+  readonly isIsolated: () => Promise<boolean>;
+  /**
+   * Whether the DR site is serving the hospital, so that carriers should send their calls there (continuity rule 7).
+   */
   readonly isFenced: () => boolean;
-  /** What the partner's relay holds of our calls, and the other way round. */
+  /** Handles messages about the media sessions that the two nodes' rtpengine instances replicate for each other. */
   readonly onCopies: PartnerOptions['onCopies'];
-  /** Of test calls. */
+  /** Opens the RTP endpoint of a test call. */
   readonly openToneParty: (hz: number) => Promise<TonePartyPort>;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
 }
 
-/** Of what becomes a call. */
+/** The route plans that result in a call. */
 type CallPlan = Extract<RoutePlan, { kind: 'queue' | 'dial' | 'closed' }>;
 
-/** Whoever has come to the DR site by mistake finds the hospital again at once. */
+/** Kept short so that a client that reached the DR site by mistake soon retries the primary site. */
 const STANDBY_RETRY_SECONDS = 5;
-const TURNED_AWAY_EVERY_MS = 200;
-/** What the recordings `emergencyKey` and `callbackOffer` tell people to press. */
-const SPOKEN_KEYS = { emergency: '1', callback: '2' } as const;
-/** The engine gives an INVITE that nobody has answered to the next process at once. */
-const INVITE_BACK_MS_MAX = 3000;
-/** Of a takeover, in which an emergency is not left to wait for its history. */
-const FACTS_MS_MAX = 500;
-/** A partner's death is known by then, and its address has come here. */
-const LINK_HELD_MS_MAX = 1000;
-/** Its calls are here long before, unless a part of the takeover is ill. */
-const ADDRESS_HELD_MS_MAX = 5000;
-/** Phones answer a re-INVITE in milliseconds; all at once would be a storm (continuity rule 17). */
-const REKEYED_AT_ONCE = 10;
-const REKEY_EVERY_MS = 10;
-/** In which this node has taken over what comes here. */
-const TAKING_MS = 1500;
+const REJECTED_CDR_INTERVAL_MS = 200;
+/** The DTMF digits that the `emergencyKey` and `callbackOffer` prompts ask callers to press. */
+const PROMPTED_DIGITS = { emergency: '1', callback: '2' } as const;
+/**
+ * How long to wait for an unanswered INVITE to be redelivered. The engine normally passes it to the next process
+ * immediately.
+ */
+const INVITE_REDELIVERY_TIMEOUT_MS = 3000;
+/**
+ * How long an INVITE waits for its call's live state during a takeover. Kept short because the call may be an
+ * emergency.
+ */
+const CALL_STATE_TIMEOUT_MS = 500;
+/** Within this time a partner failure is detected and its address has moved here. */
+const LINK_HOLD_TIMEOUT_MS = 1000;
+/** The calls of an address arrive well within this time unless part of the takeover is failing. */
+const ADDRESS_HOLD_TIMEOUT_MS = 5000;
+/**
+ * Batch size for SRTP rekeys. Phones answer a re-INVITE in milliseconds, but sending all at once would cause a storm
+ * (continuity rule 17).
+ */
+const REKEY_BATCH_SIZE = 10;
+const REKEY_INTERVAL_MS = 10;
+/** Time allowed for this node to take over the calls of an incoming address. */
+const TAKEOVER_GRACE_MS = 1500;
 
-/** The link to the partner is cut, or the calls of an address are on their way here. */
-type SeatsHeldFor = 'link' | `address ${string}`;
+/** Why free seats are held: the partner link is down, or the calls of an address are moving here. */
+type SeatHoldReason = 'link' | `address ${string}`;
 
 export class CallControl implements SignallingListener, CallHouse {
   readonly #options: CallControlOptions;
-  readonly #calls = new Map<string, RunningCall>();
-  /** By leg id. */
-  readonly #legs = new Map<string, RunningCall>();
-  readonly #services = new Map<string, ServiceCall>();
-  readonly #lateOffers: LateOffers;
+  readonly #calls = new Map<string, CallSession>();
+  /** The call that owns each leg, keyed by leg ID. */
+  readonly #legs = new Map<string, CallSession>();
+  readonly #featureCodeCalls = new Map<string, FeatureCodeCall>();
+  readonly #delayedOffers: DelayedOffers;
   readonly #peers: Peers;
-  readonly #routes: RouteFinder;
-  readonly seats: SeatBook;
-  readonly #dispatcher: Dispatcher;
+  readonly #routes: DestinationResolver;
+  readonly seats: SeatRegistry;
+  readonly #acd: Acd;
   readonly partner: Partner;
-  readonly callbacks: CallbackDesk;
+  readonly callbacks: CallbackService;
   readonly triggers: Triggers;
   readonly tests: TestCalls;
   readonly transfers: AttendedTransfers;
-  readonly trunks: TrunkWatch;
-  readonly lines: TrunkLines;
+  readonly trunks: TrunkMonitor;
+  readonly lines: TrunkCapacity;
   readonly registrar: TrunkRegistrar;
-  readonly load: LoadWatch;
-  readonly watchers: Watchers;
-  readonly #closing: ClosingTime;
-  #routing: RoutingDocument;
-  /** Calls that a phone has sent on. Two phones could send one to and fro for ever. */
-  readonly #forwarded = new WeakSet<RunningCall>();
-  /** Adopted calls whose dialogs are not known yet. */
+  readonly load: OverloadControl;
+  readonly watchers: BlfNotifier;
+  readonly #afterHours: AfterHours;
+  #routing: RoutingConfig;
+  /** Calls that a phone has already forwarded once. Prevents a forwarding loop between two phones. */
+  readonly #forwarded = new WeakSet<CallSession>();
+  /** Adopted calls whose dialogs the SIP engine has not confirmed yet. */
   readonly #expected = new Set<string>();
-  /** Adopted calls whose unanswered INVITE has to come again. */
-  readonly #awaited = new Set<string>();
-  /** Legs of them that had been answered, until SIP has said whether they are there; and whether the caller waits for that. */
-  readonly #believed = new Map<string, { readonly legIds: readonly string[]; isCallerBack: boolean }>();
-  /** Calls of ours of which the partner was told that their INVITE has no answer. */
+  /** Adopted calls that are waiting for their unanswered INVITE to be redelivered. */
+  readonly #awaitingInvite = new Set<string>();
+  /**
+   * For each such call: the answered legs that the SIP engine has not confirmed yet, and whether the caller's INVITE is
+   * already back and waiting for that.
+   */
+  readonly #unconfirmedLegs = new Map<
+    string,
+    { readonly legIds: readonly string[]; isCallerBack: boolean }
+  >();
+  /** Local calls that have been reported to the partner as unanswered. */
   readonly #unanswered = new Set<string>();
-  /** By leg: callers of the partner whose INVITE has come here before anything else was known of them, and why it is over. */
-  readonly #early = new Map<string, { cause?: string }>();
-  /** Places in the queue of adopted calls that have not taken them up. */
-  readonly #places = new Map<string, QueueEntry>();
-  /** By reason: free seats wait until then at the latest. */
-  readonly #seatsHeld = new Map<SeatsHeldFor, Timer>();
-  /** Let go, and perhaps not read by the partner yet; with what was let go last. */
-  readonly #leaving = new Map<string, object>();
+  /**
+   * The partner's callers whose INVITE arrived before their call state, keyed by leg ID. `cause` is set if the leg has
+   * since ended.
+   */
+  readonly #earlyInvites = new Map<string, { cause?: string }>();
+  /** Queue entries of adopted calls that have not been re-enqueued yet. */
+  readonly #adoptedQueueEntries = new Map<string, QueueEntry>();
+  /** Timers that release the held seats, keyed by the reason for the hold. */
+  readonly #seatsHeld = new Map<SeatHoldReason, Timer>();
+  /**
+   * Calls that were handed off but that the partner may not have read yet. The value identifies the most recent
+   * handoff.
+   */
+  readonly #handedOff = new Map<string, object>();
   #opened = 0;
   #isDraining = false;
-  #turnedAwayMs = -Infinity;
+  #lastRejectedCdrMs = -Infinity;
   #hasBeenConnected = false;
-  #isEngineThere = false;
-  /** Seats may still count as busy in calls that are at the partner, or over. */
+  #isEngineConnected = false;
+  /** Whether seats may still be marked busy for calls that have moved to the partner or ended. */
   #isSettleDue = false;
 
   constructor(options: CallControlOptions) {
@@ -190,7 +214,7 @@ export class CallControl implements SignallingListener, CallHouse {
     const { node, telephony, dispatch, clock, log } = options;
     this.#routing = options.routing;
     this.#peers = new Peers(telephony);
-    this.#dispatcher = new Dispatcher({
+    this.#acd = new Acd({
       node,
       settings: dispatch,
       clock,
@@ -200,11 +224,11 @@ export class CallControl implements SignallingListener, CallHouse {
           options.facts.put(...fact);
         },
         remove: (kind, id) => {
-          if (!this.#leaving.has(id)) options.facts.remove(kind, id);
+          if (!this.#handedOff.has(id)) options.facts.remove(kind, id);
         },
       },
-      onTell: (message) => {
-        this.partner.tell(message);
+      onPublish: (message) => {
+        this.partner.send(message);
       },
       onEffect: (effect) => {
         this.#onDispatch(effect);
@@ -224,7 +248,7 @@ export class CallControl implements SignallingListener, CallHouse {
         this.ownLeg(legId, call);
       },
     });
-    this.#routes = new RouteFinder({
+    this.#routes = new DestinationResolver({
       telephony,
       seats: this.seats,
       credentialsOf: options.credentialsOf,
@@ -239,22 +263,22 @@ export class CallControl implements SignallingListener, CallHouse {
       signalling: options.signalling,
       clock,
       log,
-      isIsland: options.isIsland,
+      isIsolated: options.isIsolated,
       newCallId: () => `${Buffer.from(options.rng.bytes(12)).toString('hex')}@${node}`,
     });
     this.callbacks = this.#openCallbacks(options);
     this.triggers = this.#openTriggers(options);
-    this.watchers = this.#openWatchers(options);
-    this.#lateOffers = new LateOffers(options);
-    this.load = new LoadWatch(clock, () => options.media.readSlownessMs());
-    this.trunks = new TrunkWatch({
+    this.watchers = this.#openBlfNotifier(options);
+    this.#delayedOffers = new DelayedOffers(options);
+    this.load = new OverloadControl(clock, () => options.media.readSlownessMs());
+    this.trunks = new TrunkMonitor({
       trunks: telephony.trunks,
       signalling: options.signalling,
       clock,
       log,
     });
     this.lines = this.#openLines(options);
-    this.#closing = new ClosingTime({
+    this.#afterHours = new AfterHours({
       clock,
       routing: () => this.#routing,
       queue: () => this.queue,
@@ -272,25 +296,25 @@ export class CallControl implements SignallingListener, CallHouse {
     observer,
     clock,
     log,
-  }: CallControlOptions): SeatBook {
-    return new SeatBook({
+  }: CallControlOptions): SeatRegistry {
+    return new SeatRegistry({
       telephony,
       node,
       clock,
       log,
       partner: partner?.id,
       isStandby: this.#options.isStandby,
-      isPartnerThere: () => this.partner.isUp,
+      isPartnerUp: () => this.partner.isUp,
       isOurCall: (callId) => this.#calls.has(callId),
       listener: {
-        onTell: (message) => {
-          this.partner.tell(message);
+        onPublish: (message) => {
+          this.partner.send(message);
         },
         onSeats: (seats) => {
-          this.#dispatcher.apply({ kind: 'seatsChanged', seats });
-          this.watchers.look();
+          this.#acd.apply({ kind: 'seatsChanged', seats });
+          this.watchers.scheduleUpdate();
         },
-        onKeep: (seatId, kept) => {
+        onPersist: (seatId, kept) => {
           facts.put('seat', seatId, kept);
         },
         onPinAttempts: (id, attempts) => {
@@ -298,12 +322,13 @@ export class CallControl implements SignallingListener, CallHouse {
           else facts.put('pinAttempts', id, attempts);
         },
         onMirrored: () => {
-          this.watchers.look();
+          this.watchers.scheduleUpdate();
         },
-        onPhoneInDoubt: (seatId) => {
+        onPhoneStateUncertain: (seatId) => {
           for (const { caller, other } of this.calls)
             for (const leg of [caller, other])
-              if (leg?.party.kind === 'seat' && leg.party.seatId === seatId) signalling.ask(leg.legId);
+              if (leg?.party.kind === 'seat' && leg.party.seatId === seatId)
+                signalling.probeDialog(leg.legId);
         },
         onDisposition: (callId, code) => {
           observer.onDisposition(callId, code);
@@ -319,67 +344,69 @@ export class CallControl implements SignallingListener, CallHouse {
       link: partner?.link ?? NO_LINK,
       clock,
       log,
-      queue: this.#dispatcher,
+      queue: this.#acd,
       seats: this.seats,
       transfers: {
         give: (replaced) => this.transfers.give(replaced),
         onTaken: (legId) => {
           this.transfers.onTaken(legId);
         },
-        onStray: (stray) => {
-          this.transfers.onStray(stray);
+        onDetachedLeg: (stray) => {
+          this.transfers.onDetachedLeg(stray);
         },
       },
-      ownCalls: () => this.#tellOwnCalls(),
-      onCommand: (seatId, command) => this.#obey(seatId, command),
+      ownCalls: () => this.#buildSyncMessages(),
+      onCommand: (seatId, command) => this.#executeLocally(seatId, command),
       onLines: (lines) => {
         this.lines.onPartner(lines);
       },
       onRinging: (seatIds) => {
         this.watchers.onPartnerRinging(seatIds);
       },
-      onKept: (entry) => {
-        this.#joinKept(entry);
+      onPartnerQueueEntry: (entry) => {
+        this.#mergePartnerCallback(entry);
       },
       onCallbackOver: (number) => {
         this.callbacks.onOver(number);
-        this.#stopCalling(number);
+        this.#cancelActiveCallback(number);
       },
-      // It has died, or is about to tell everything anew: its callers are not forgotten because nobody tells of them.
+      // The partner has failed or is about to resend its state. Its callers must keep their turn until they are known
+      // again.
       onCallersUnknown: () => {
         this.watchers.onPartnerRinging([]);
         this.seats.setDialling('atPartner', []);
-        // With all addresses here, all callers are: those that come with the last one hold the seats themselves.
+        // If this node holds all addresses, it also has all callers; the takeover of the last address holds the seats
+        // itself.
         if (!this.seats.areAllOurs) this.holdSeats('link');
       },
       onSynced: (callIds) => {
-        // Those that are on their way here it does not tell of any more.
+        // The partner no longer reports calls that are moving here.
         const areAnyComing = [...this.#seatsHeld.keys()].some((why) => why !== 'link');
         if (!areAnyComing) this.seats.forgetPartnerCalls(callIds);
         this.releaseSeats('link');
-        if (this.#isSettleDue) this.#settleLeft();
+        if (this.#isSettleDue) this.#settleHandedOffSeats();
       },
     });
   }
 
-  #openLines({ telephony, clock }: CallControlOptions): TrunkLines {
-    return new TrunkLines({
+  #openLines({ telephony, clock }: CallControlOptions): TrunkCapacity {
+    return new TrunkCapacity({
       trunks: telephony.trunks,
       watch: this.trunks,
       clock,
-      // The hospital changes it while the site runs.
+      // A getter, because the setting can change at run time.
       get reserve() {
         return telephony.dispatch.reserve;
       },
       calls: () => this.calls,
-      isPartnerThere: () => this.partner.isUp,
-      onTell: (lines) => {
-        this.partner.tell({ kind: 'lines', lines });
+      isPartnerUp: () => this.partner.isUp,
+      onPublish: (lines) => {
+        this.partner.send({ kind: 'lines', lines });
       },
     });
   }
 
-  #tellOwnCalls(): readonly PartnerMessage[] {
+  #buildSyncMessages(): readonly PartnerMessage[] {
     const unanswered = this.calls.filter(({ caller }) => !caller.isAnswered);
     return [
       { kind: 'drained', isDrained: this.#isDraining },
@@ -391,19 +418,19 @@ export class CallControl implements SignallingListener, CallHouse {
     ];
   }
 
-  #openWatchers({ signalling, clock }: CallControlOptions): Watchers {
+  #openBlfNotifier({ signalling, clock }: CallControlOptions): BlfNotifier {
     const departmentsOf = (seatId: string): readonly string[] =>
       this.seats.findSeat(seatId)?.departments ?? [];
-    return new Watchers({
+    return new BlfNotifier({
       signalling,
       clock,
-      // By its number, or by the account of the phone: whose messages it asks for.
+      // The target is an extension, or the phone's account name when it subscribes to its own MWI.
       findSeat: (user) => (this.seats.findByExtension(user) ?? this.#peers.findSeat(user))?.id,
       calls: () => this.calls,
       ringingForCallbacks: () => this.callbacks.ringing,
       isBusyElsewhere: (seatId) => this.seats.isBusy(seatId),
       onRinging: (seatIds) => {
-        this.partner.tell({ kind: 'ringing', seatIds });
+        this.partner.send({ kind: 'ringing', seatIds });
       },
       callbacksFor: (seatId) => {
         const departments = departmentsOf(seatId);
@@ -435,10 +462,10 @@ export class CallControl implements SignallingListener, CallHouse {
     clock,
     log,
     ...options
-  }: CallControlOptions): CallbackDesk {
-    return new CallbackDesk({
+  }: CallControlOptions): CallbackService {
+    return new CallbackService({
       node,
-      queue: this.#dispatcher,
+      queue: this.#acd,
       clock,
       log,
       nextCallId,
@@ -446,10 +473,10 @@ export class CallControl implements SignallingListener, CallHouse {
       signalling,
       findRoute: (target, state) => this.#routes.find(target, state),
       newMediaCallId: (callId) => this.newMediaCallId(callId),
-      mayCall: (number, isUrgent) => mayCallBack(this.#question(number, '', undefined), isUrgent),
+      mayCall: (number, isUrgent) => mayCallBack(this.#routeQuery(number, '', undefined), isUrgent),
       normalise: (number) => this.#normalise(number),
-      tellOver: (number) => {
-        this.partner.tell({ kind: 'callbackOver', number });
+      publishCallbackOver: (number) => {
+        this.partner.send({ kind: 'callbackOver', number });
       },
       closedUntil: (departmentId) => {
         const department = this.#routing.departments.find(({ id }) => id === departmentId);
@@ -486,12 +513,12 @@ export class CallControl implements SignallingListener, CallHouse {
       routing: () => this.#routing,
       localAddress: () => serviceAddresses.get(node),
       newMediaCallId: (callId) => this.newMediaCallId(callId),
-      tellPartner: (message) => {
-        this.partner.tell(message);
+      sendToPartner: (message) => {
+        this.partner.send(message);
       },
-      onStranger: (incoming, peer, isAnswered) => {
+      onUnknownCaller: (incoming, peer, isAnswered) => {
         this.#safely(incoming.legId, () => {
-          if (isAnswered) this.#takeIn(incoming, peer);
+          if (isAnswered) this.#openAnswered(incoming, peer);
           else this.#routeFrom(incoming, peer);
         });
       },
@@ -502,25 +529,28 @@ export class CallControl implements SignallingListener, CallHouse {
     this.seats.start();
     this.load.start();
     this.lines.start();
-    this.#closing.start();
+    this.#afterHours.start();
   }
 
   stop(): void {
     this.seats.stop();
     this.trunks.stop();
     this.lines.stop();
-    this.#closing.stop();
+    this.#afterHours.stop();
     this.registrar.stop();
     this.load.stop();
     this.watchers.stop();
-    this.#dispatcher.stop();
+    this.#acd.stop();
   }
 
-  /** Nobody has waited, talked or been registered for longer, or shorter, because somebody has set the clock. */
+  /**
+   * Shifts stored wall-clock times after a clock step, so that waiting, talk and registration durations do not change.
+   */
   onClockSet(byMs: number): void {
     this.#options.log.warn({ byMs }, 'the clock of this machine was set');
-    for (const [callId, entry] of this.#places) this.#places.set(callId, moveTimes(entry, byMs));
-    const parts = [this.#dispatcher, this.seats, this.callbacks, this.tests, ...this.#calls.values()];
+    for (const [callId, entry] of this.#adoptedQueueEntries)
+      this.#adoptedQueueEntries.set(callId, shiftTimestamps(entry, byMs));
+    const parts = [this.#acd, this.seats, this.callbacks, this.tests, ...this.#calls.values()];
     for (const part of parts) part.onClockSet(byMs);
   }
 
@@ -528,24 +558,24 @@ export class CallControl implements SignallingListener, CallHouse {
     return this.#options.partner !== undefined;
   }
 
-  get isEngineThere(): boolean {
-    return this.#isEngineThere;
+  get isEngineConnected(): boolean {
+    return this.#isEngineConnected;
   }
 
   get calls(): readonly CallState[] {
     return [...this.#calls.values()].map(({ state }) => state);
   }
 
-  /** Since the start. */
+  /** Number of calls opened since the process started. */
   get opened(): number {
     return this.#opened;
   }
 
-  get queue(): Dispatcher['state'] {
-    return this.#dispatcher.state;
+  get queue(): Acd['state'] {
+    return this.#acd.state;
   }
 
-  /** Of both nodes, as they will be served. */
+  /** Queue entries of both nodes, in the order in which they will be served. */
   get waiting(): readonly QueueEntry[] {
     const { entries, settings } = this.queue;
     return inOrder(Object.values(entries), settings.ageingMs, this.#options.clock.wallMs());
@@ -556,56 +586,60 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   /**
-   * No new calls here but emergencies: 503 sends a carrier or a phone to the other address (RFC 3261 21.5.4). Those that
-   * are here go on. Outlives this process, not the boot. While the partner is away or drained itself, nobody else
-   * would take them: then they are taken here.
+   * Starts or stops draining. A draining node rejects new non-emergency calls with 503, which sends the carrier or
+   * phone to the other address (RFC 3261 21.5.4); existing calls continue. The setting survives a process restart but
+   * not a reboot. While the partner is unavailable or also draining, this node still accepts calls because no other
+   * node would.
    */
   drain(isDraining: boolean): void {
     const { facts, node, log } = this.#options;
     if (this.#isDraining !== isDraining)
       log.warn({}, isDraining ? 'drained: no new calls but emergencies' : 'takes new calls again');
     this.#isDraining = isDraining;
-    this.partner.tell({ kind: 'drained', isDrained: isDraining });
+    this.partner.send({ kind: 'drained', isDrained: isDraining });
     if (isDraining) facts.put('drain', node, {});
     else facts.remove('drain', node);
   }
 
-  /** Another document counts from the next call on. */
-  get routing(): RoutingDocument {
+  /** The active routing configuration. A new version applies from the next call. */
+  get routing(): RoutingConfig {
     return this.#routing;
   }
 
-  /** Whoever waits keeps place and clock, also when his department is not there any more. */
-  setRouting(routing: RoutingDocument, dispatch: DispatchSettings): void {
+  /**
+   * Replaces the routing configuration. Queued callers keep their position and waiting time, even if their department
+   * was removed.
+   */
+  setRouting(routing: RoutingConfig, dispatch: DispatchSettings): void {
     this.#routing = routing;
-    this.#dispatcher.apply({ kind: 'settingsChanged', settings: dispatch });
+    this.#acd.apply({ kind: 'settingsChanged', settings: dispatch });
   }
 
-  // From SIP
+  // SIP events
 
   callIdFor(sipCallId: string, isRelayed: boolean): string {
-    for (const callId of this.#awaited)
+    for (const callId of this.#awaitingInvite)
       if (this.#calls.get(callId)?.state.sipCallId === sipCallId) return callId;
-    // The partner's call control closes the record that it began, when it is back.
+    // The partner closes the CDR that it opened when it comes back.
     const known = isRelayed ? undefined : this.partner.findUnanswered(sipCallId);
     return known ?? this.#options.nextCallId();
   }
 
   /**
-   * Calls of a process that is gone, before SIP is asked what is left of them: from now on their unanswered INVITEs are
-   * known when they come again.
-   * @param entries places in the queue, by call id
+   * Registers the calls of a process that is gone, before the SIP engine is queried for their dialogs. From then on
+   * their unanswered INVITEs are recognised when redelivered.
+   * @param entries Queue entries, keyed by call ID.
    */
   expect(states: readonly CallState[], entries: ReadonlyMap<string, QueueEntry>): void {
     for (const state of states)
-      this.#each(state.callId, () => {
+      this.#guardCall(state.callId, () => {
         this.#expectOne(state, entries.get(state.callId));
       });
     for (const entry of entries.values()) this.callbacks.restore(entry);
   }
 
-  /** A call with which nobody can go on costs no other one its place. */
-  #each(callId: string, act: () => void): void {
+  /** Isolates errors so that one call that cannot be resumed does not affect the others. */
+  #guardCall(callId: string, act: () => void): void {
     try {
       act();
     } catch (error) {
@@ -616,54 +650,63 @@ export class CallControl implements SignallingListener, CallHouse {
   #expectOne(state: CallState, entry: QueueEntry | undefined): void {
     const { facts, observer, clock } = this.#options;
     const { callId, caller, other, joining } = state;
-    const back = this.#findBack(state);
+    const back = this.#findExisting(state);
     if (back !== undefined) {
-      this.#recall(back, entry);
-      // Nobody else ends the record that his call had at the partner.
+      this.#restoreQueueEntry(back, entry);
+      // No other process will close the CDR that this call had on the partner.
       if (back !== callId) observer.onClosed(state, state.endReason ?? 'transferred', undefined);
       return;
     }
-    // It is back before it was forgotten, and waits no more.
-    if (this.#leaving.delete(callId) && entry === undefined) facts.remove('queueEntry', callId);
+    // The call returned from the partner before its cleanup ran and is no longer queued: remove the stale queue entry.
+    if (this.#handedOff.delete(callId) && entry === undefined) facts.remove('queueEntry', callId);
     const call = this.#run(state);
-    // It was over, and only its record and its media were not closed yet.
+    // The call had already ended; only its CDR and media session remain to be closed.
     if (state.name === 'ended') {
-      call.goOn(adoptCall(state, new Set(), clock.wallMs()));
+      call.resume(adoptCall(state, new Set(), clock.wallMs()));
       return;
     }
     for (const leg of [caller, other, joining?.leg]) if (leg !== undefined) this.#legs.set(leg.legId, call);
-    if (entry !== undefined) this.#places.set(callId, entry);
+    if (entry !== undefined) this.#adoptedQueueEntries.set(callId, entry);
     if (caller.isAnswered) this.#expected.add(callId);
-    else this.#await(call);
+    else this.#awaitInvite(call);
   }
 
-  /** @returns the call that it is already: its INVITE, which nobody had answered, was here before its history */
-  #findBack({ callId, sipCallId, caller }: CallState): string | undefined {
+  /**
+   * Finds an existing call for this state, e.g. because its unanswered INVITE arrived before the state did.
+   * @returns The ID of that call.
+   */
+  #findExisting({ callId, sipCallId, caller }: CallState): string | undefined {
     if (this.#calls.has(callId)) return callId;
     return caller.isAnswered ? undefined : this.calls.find((one) => one.sipCallId === sipCallId)?.callId;
   }
 
-  /** It waits as a new one: with the clock that it had. */
-  #recall(callId: string, entry: QueueEntry | undefined): void {
+  /** Restores the original waiting time of a call that was queued again as a new call. */
+  #restoreQueueEntry(callId: string, entry: QueueEntry | undefined): void {
     if (entry === undefined || !(callId in this.queue.entries)) return;
     const { node } = this.#options;
-    this.#dispatcher.apply({ kind: 'entryRestored', entry: { ...entry, callId, mediaNode: node } });
+    this.#acd.apply({ kind: 'entryRestored', entry: { ...entry, callId, mediaNode: node } });
   }
 
-  /** Somebody waits to be called back in this place, is talking, or has been served since this process began. */
-  knowsPlace(entryId: string): boolean {
+  /**
+   * Whether this queue entry is waiting for a callback, is being called back, or has been served since this process
+   * started.
+   */
+  hasQueueEntry(entryId: string): boolean {
     const isCalled = this.calls.some(({ callback }) => callback?.entryId === entryId);
     return isCalled || entryId in this.queue.entries || this.callbacks.hasRecorded(entryId);
   }
 
-  /** Legs that must be there before what is expected can go on. */
+  /** The legs that must exist before the expected calls can resume. */
   get expectedLegs(): readonly string[] {
     return [...this.#expected].flatMap((callId) => answeredLegsOf(this.#calls.get(callId)?.state));
   }
 
-  /** @returns the leg of a caller who is expected, by the Call-ID of his INVITE */
+  /**
+   * Finds an expected caller by the Call-ID of the INVITE.
+   * @returns The caller's leg ID.
+   */
   findExpected(sipCallId: string): string | undefined {
-    for (const callId of [...this.#expected, ...this.#awaited]) {
+    for (const callId of [...this.#expected, ...this.#awaitingInvite]) {
       const state = this.#calls.get(callId)?.state;
       if (state?.sipCallId === sipCallId) return state.caller.legId;
     }
@@ -671,173 +714,187 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   /**
-   * Callers who were first may be on their way here: free seats wait for them, emergencies for nobody. Not for long: whoever
-   * has called since would wait in vain.
-   * @param why they wait as long as there is any reason
+   * Holds free seats for earlier callers who may be moving to this node. Emergencies are never held back. The hold
+   * times out so that later callers do not wait in vain.
+   * @param why The reason for the hold. Seats stay held while any reason remains.
    */
-  holdSeats(why: SeatsHeldFor): void {
+  holdSeats(why: SeatHoldReason): void {
     this.#seatsHeld.get(why)?.cancel();
     const onDue = (): void => {
       this.releaseSeats(why);
     };
-    const forMs = why === 'link' ? LINK_HELD_MS_MAX : ADDRESS_HELD_MS_MAX;
+    const forMs = why === 'link' ? LINK_HOLD_TIMEOUT_MS : ADDRESS_HOLD_TIMEOUT_MS;
     this.#seatsHeld.set(why, this.#options.clock.schedule(forMs, onDue));
-    this.#tellHeld();
+    this.#publishSeatHold();
   }
 
-  releaseSeats(why: SeatsHeldFor): void {
+  releaseSeats(why: SeatHoldReason): void {
     this.#seatsHeld.get(why)?.cancel();
     this.#seatsHeld.delete(why);
-    this.#tellHeld();
+    this.#publishSeatHold();
   }
 
-  #tellHeld(): void {
+  #publishSeatHold(): void {
     const isAny = this.#seatsHeld.size > 0;
-    if (this.queue.isTakingOver !== isAny)
-      this.#dispatcher.apply({ kind: 'takingOver', isTakingOver: isAny });
+    if (this.queue.isTakingOver !== isAny) this.#acd.apply({ kind: 'takingOver', isTakingOver: isAny });
   }
 
   /**
-   * Goes on with what was expected.
-   * @param alive legs that SIP has
-   * @param isLast the others have hung up; until then whoever misses a leg is waited for
+   * Resumes the expected calls.
+   * @param alive The legs that the SIP engine has confirmed.
+   * @param isLast If true, all other legs are treated as hung up. If false, calls with a missing leg keep waiting.
    */
-  goOn(alive: ReadonlySet<string>, isLast: boolean, moved: readonly CallState[] = []): void {
+  resumeExpected(alive: ReadonlySet<string>, isLast: boolean, moved: readonly CallState[] = []): void {
     const { clock, signalling } = this.#options;
     for (const callId of this.#expected) {
       const call = this.#calls.get(callId);
       if (!isLast && !answeredLegsOf(call?.state).every((legId) => alive.has(legId))) continue;
       this.#expected.delete(callId);
-      this.#each(callId, () => call?.goOn(adoptCall(call.state, alive, clock.wallMs())));
+      this.#guardCall(callId, () => call?.resume(adoptCall(call.state, alive, clock.wallMs())));
     }
-    for (const [callId, { legIds, isCallerBack }] of this.#believed) {
+    for (const [callId, { legIds, isCallerBack }] of this.#unconfirmedLegs) {
       const gone = legIds.filter((legId) => !alive.has(legId));
       if (gone.length > 0 && !isLast) continue;
-      this.#believed.delete(callId);
+      this.#unconfirmedLegs.delete(callId);
       for (const legId of gone) this.#calls.get(callId)?.apply({ kind: 'legEnded', legId });
-      if (isCallerBack) this.#callerBack(callId);
+      if (isCallerBack) this.#onInviteRedelivered(callId);
     }
-    // Answered in the last milliseconds of the process before, which live state does not know.
-    for (const callId of this.#awaited) {
+    // These callers were answered in the last milliseconds of the previous process, too late to reach live state.
+    for (const callId of this.#awaitingInvite) {
       const call = this.#calls.get(callId);
       if (call === undefined || !alive.has(call.state.caller.legId)) continue;
-      this.#awaited.delete(callId);
+      this.#awaitingInvite.delete(callId);
       call.apply({ kind: 'callerBack', isAnswered: true });
     }
     if (!isLast) return;
     for (const legId of alive) {
       if (this.#legs.has(legId)) continue;
       const call = moved.find(({ callId }) => legId.startsWith(`${callId}-`));
-      // Its address has gone to the partner while SIP was asked who is on the line: he talks on there.
-      if (this.#isLeaving(legId)) signalling.forget(legId);
-      else if (call !== undefined) void this.transfers.sendAfter(legId, call.home);
+      // The address moved to the partner while the SIP engine was being queried, so the leg continues there.
+      if (this.#isHandedOff(legId)) signalling.forget(legId);
+      else if (call !== undefined) void this.transfers.sendDetachedLeg(legId, call.home);
       else signalling.end(legId);
     }
   }
 
-  #isLeaving(legId: string): boolean {
-    return [...this.#leaving.keys()].some((callId) => legId.startsWith(`${callId}-`));
+  #isHandedOff(legId: string): boolean {
+    return [...this.#handedOff.keys()].some((callId) => legId.startsWith(`${callId}-`));
   }
 
   /**
-   * The address has gone to the partner, and its calls with it: nothing is ended and no record is closed. What stands in
-   * live state of them stays until the partner has taken it over, and so does the relay's copy.
-   * @returns as they were
+   * Hands off the calls of an address that has moved to the partner. No leg is ended and no CDR is closed. The calls
+   * stay in live state and in rtpengine until the partner has taken them over.
+   * @returns The state of each call at the time of the handoff.
    */
-  letGo(home: string, isTaken: Promise<unknown>): readonly CallState[] {
+  handOff(home: string, isTaken: Promise<unknown>): readonly CallState[] {
     const { signalling, serviceAddresses, observer, facts, log } = this.#options;
-    const going: CallState[] = [];
-    // Whoever watches seats by it is told by the partner from now on.
+    const movedCalls: CallState[] = [];
+    // The partner now notifies the BLF subscribers on this address.
     signalling.forgetSubscriptions(serviceAddresses.get(home) ?? '');
     for (const call of [...this.#calls.values()].filter(({ state }) => state.home === home)) {
       const { callId } = call.state;
-      for (const legId of call.letGo()) {
-        if (this.#isStray(legId, home)) void this.transfers.sendAfter(legId, home);
+      for (const legId of call.handOff()) {
+        if (this.#isDetachedLeg(legId, home)) void this.transfers.sendDetachedLeg(legId, home);
         else signalling.forget(legId);
         this.#legs.delete(legId);
       }
-      going.push(call.state);
-      this.#leaving.set(callId, call.state);
+      movedCalls.push(call.state);
+      this.#handedOff.set(callId, call.state);
       this.#calls.delete(callId);
       this.leaveQueue(callId, 'elsewhere');
       this.seats.callLeft(callId);
-      observer.onLetGo(callId);
+      observer.onHandedOff(callId);
     }
-    const isDue = this.#untilDue(home, isTaken);
-    this.callbacks.letGo(home, (entryId) => {
-      this.#leaving.set(entryId, {});
+    const isDue = this.#waitUntilCleanupDue(home, isTaken);
+    this.callbacks.handOff(home, (entryId) => {
+      this.#handedOff.set(entryId, {});
       void isDue.then(() => {
-        this.#leaving.delete(entryId);
+        this.#handedOff.delete(entryId);
         if (this.queue.entries[entryId]?.mediaNode !== this.#options.node)
           facts.remove('queueEntry', entryId);
       });
     });
-    if (going.length > 0) log.info({ home, calls: going.length }, 'calls go on at the partner');
-    void this.#forgetLater(going, isDue);
-    return going;
+    if (movedCalls.length > 0) log.info({ home, calls: movedCalls.length }, 'calls go on at the partner');
+    void this.#cleanUpLater(movedCalls, isDue);
+    return movedCalls;
   }
 
-  /** Here again, its calls may be about to go on with what this node has of them. What is left then has ended there. */
-  async #untilDue(home: string, isTaken: Promise<unknown>): Promise<void> {
+  /**
+   * Resolves when handed-off calls may be cleaned up. If the address is back here, its calls may be about to resume
+   * from local data, so wait for that; whatever remains afterwards has ended on the partner.
+   */
+  async #waitUntilCleanupDue(home: string, isTaken: Promise<unknown>): Promise<void> {
     await isTaken;
-    if (this.seats.isHolder(home)) await this.#options.clock.sleep(TAKING_MS);
+    if (this.seats.isHolder(home)) await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
   }
 
-  async #forgetLater(going: readonly CallState[], isDue: Promise<unknown>): Promise<void> {
+  async #cleanUpLater(movedCalls: readonly CallState[], isDue: Promise<unknown>): Promise<void> {
     await isDue;
-    await this.#forgetAll(going);
-    // Who had been cut off has told of seats in calls that are long over there: nobody else would free them.
-    this.partner.tellAll();
-    this.#settleLeft();
+    await this.#cleanUpAll(movedCalls);
+    // After a partition, this node has reported seats as busy in calls that ended long ago on the partner. Resend the
+    // state to free them.
+    this.partner.publishAll();
+    this.#settleHandedOffSeats();
   }
 
-  /** One after the other: for a moment each has no copy here, and their address may be on its way back. */
-  async #forgetAll(going: readonly CallState[]): Promise<void> {
-    for (const left of going) {
-      while (this.#seatsHeld.has(`address ${left.home}`)) await this.#options.clock.sleep(TAKING_MS);
-      await this.#forgetLeft(left);
+  /**
+   * Cleans up one call at a time, because each is briefly without a local replica and the address may be moving back.
+   */
+  async #cleanUpAll(movedCalls: readonly CallState[]): Promise<void> {
+    for (const left of movedCalls) {
+      while (this.#seatsHeld.has(`address ${left.home}`)) await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
+      await this.#cleanUpHandedOff(left);
     }
-    if (going.length > 0) this.partner.tell({ kind: 'copiesWanted', mediaCallIds: [] });
+    if (movedCalls.length > 0) this.partner.send({ kind: 'copiesWanted', mediaCallIds: [] });
   }
 
-  /** The other way round: which seats are in the calls that went there the partner tells, at the latest when the link is back. */
-  #settleLeft(): void {
-    // Of one that has no address any more there are none.
+  /**
+   * Frees the seats of handed-off calls once the partner has reported which are still busy, at the latest when the link
+   * is back.
+   */
+  #settleHandedOffSeats(): void {
+    // A partner that holds no address has no calls to report.
     this.#isSettleDue = !this.partner.isSynced && !this.seats.areAllOurs;
     if (!this.#isSettleDue) this.settleSeats();
   }
 
-  /** All calls that go on here are known: who is in none is free, unless others are on their way to the partner. */
+  /**
+   * Frees every seat that is in no known call, unless calls are still being handed off. Call this once all local calls
+   * are known.
+   */
   settleSeats(): void {
-    if (this.#leaving.size === 0) this.seats.settle();
+    if (this.#handedOff.size === 0) this.seats.settle();
   }
 
-  /** Its dialog belongs to the other service address, which stays. */
-  #isStray(legId: string, home: string): boolean {
+  /** Whether the leg's dialog belongs to the other service address, which is not moving. */
+  #isDetachedLeg(legId: string, home: string): boolean {
     const { signalling, serviceAddresses } = this.#options;
     const address = signalling.addressOf(legId);
     return [...serviceAddresses].some(([other, one]) => one === address && other !== home);
   }
 
-  async #forgetLeft(left: CallState): Promise<void> {
+  async #cleanUpHandedOff(left: CallState): Promise<void> {
     const { facts, media } = this.#options;
     const { callId, mediaCallId } = left;
-    // It may have come back meanwhile, and gone again.
-    if (this.#leaving.get(callId) !== left) return;
-    this.#leaving.delete(callId);
+    // The call may have returned and been handed off again in the meantime.
+    if (this.#handedOff.get(callId) !== left) return;
+    this.#handedOff.delete(callId);
     for (const kind of ['call', 'queueEntry'] as const) facts.remove(kind, callId);
-    // The partner has told of it while this relay still believed that it was its own, and listened to nobody.
+    // The partner published this call while the local rtpengine still owned it, so the update was ignored.
     if (!(await media.giveBack(mediaCallId)))
-      this.partner.tell({ kind: 'copiesWanted', mediaCallIds: [mediaCallId] });
+      this.partner.send({ kind: 'copiesWanted', mediaCallIds: [mediaCallId] });
   }
 
-  /** @param mediaCallIds that another relay, or another process, had before; emergencies first, then the oldest */
+  /**
+   * Renews the SRTP keys of adopted calls: emergencies first, then the oldest.
+   * @param mediaCallIds Media sessions that another rtpengine or a previous process owned.
+   */
   async rekey(mediaCallIds: ReadonlySet<string>): Promise<void> {
     const { clock } = this.#options;
     const calls = [...this.#calls.values()].filter(({ state }) => mediaCallIds.has(state.mediaCallId));
     calls.sort((a, b) => urgencyOf(a.state) - urgencyOf(b.state));
     for (const [index, call] of calls.entries()) {
-      if (index % REKEYED_AT_ONCE === REKEYED_AT_ONCE - 1) await clock.sleep(REKEY_EVERY_MS);
+      if (index % REKEY_BATCH_SIZE === REKEY_BATCH_SIZE - 1) await clock.sleep(REKEY_INTERVAL_MS);
       void call.rekey(this.newMediaCallId(call.state.callId));
     }
   }
@@ -846,49 +903,54 @@ export class CallControl implements SignallingListener, CallHouse {
     return `${callId}-${Buffer.from(this.#options.rng.bytes(8)).toString('hex')}`;
   }
 
-  #await(call: RunningCall): void {
+  #awaitInvite(call: CallSession): void {
     const { clock } = this.#options;
     const { callId, caller } = call.state;
-    // Somebody has picked up, and the caller had not heard of it yet.
+    // The callee has answered, but the caller's INVITE had not been answered yet.
     const answered = answeredLegsOf(call.state);
-    if (answered.length > 0) this.#believed.set(callId, { legIds: answered, isCallerBack: false });
-    call.goOn(adoptCall(call.state, new Set(answered), clock.wallMs()));
-    const early = this.#early.get(caller.legId);
+    if (answered.length > 0) this.#unconfirmedLegs.set(callId, { legIds: answered, isCallerBack: false });
+    call.resume(adoptCall(call.state, new Set(answered), clock.wallMs()));
+    const early = this.#earlyInvites.get(caller.legId);
     if (early !== undefined) {
-      this.#early.delete(caller.legId);
-      if (early.cause === undefined) this.#callerBack(callId);
-      else this.#unheard(call, early.cause !== 'sent elsewhere');
+      this.#earlyInvites.delete(caller.legId);
+      if (early.cause === undefined) this.#onInviteRedelivered(callId);
+      else this.#endMissedCall(call, early.cause !== 'sent elsewhere');
       return;
     }
-    this.#awaited.add(callId);
-    clock.schedule(INVITE_BACK_MS_MAX, () => {
-      // The SIP engine may have sent him to the partner, which says so as soon as he is to be called back. Without a partner he may be
-      // with the outside line, which nobody can ask.
-      if (this.#awaited.delete(callId)) this.#unheard(call, this.partner.isSynced);
+    this.#awaitingInvite.add(callId);
+    clock.schedule(INVITE_REDELIVERY_TIMEOUT_MS, () => {
+      // The SIP engine may have sent the caller to the partner, which will report that once the callback appears.
+      // Without a partner the caller may have gone to the external fallback number, which cannot be checked.
+      if (this.#awaitingInvite.delete(callId)) this.#endMissedCall(call, this.partner.isSynced);
     });
   }
 
-  /** He has gone while nobody was there for him. */
-  #unheard(call: RunningCall, mayCallBack: boolean): void {
+  /**
+   * Ends a call whose caller left while no process was handling it. An unanswered emergency gets a callback if allowed.
+   */
+  #endMissedCall(call: CallSession, mayCallBack: boolean): void {
     const { state } = call;
     const isAgain = this.#findCaller(numberOf(state), state.callId) !== undefined;
-    if (mayCallBack && !isAgain && isUnheardEmergency(state)) this.callbacks.keepLost(state);
+    if (mayCallBack && !isAgain && isUnansweredEmergency(state)) this.callbacks.requestForLostCall(state);
     call.apply({ kind: 'legEnded', legId: state.caller.legId });
   }
 
-  /** His INVITE is here again. He is not answered for a seat that may have gone meanwhile. */
-  #callerBack(callId: string): void {
-    const believed = this.#believed.get(callId);
-    if (believed === undefined) this.#calls.get(callId)?.apply({ kind: 'callerBack', isAnswered: false });
-    else believed.isCallerBack = true;
+  /**
+   * Handles a redelivered INVITE. The caller is not answered until the seat's leg is confirmed, because it may have
+   * hung up.
+   */
+  #onInviteRedelivered(callId: string): void {
+    const unconfirmed = this.#unconfirmedLegs.get(callId);
+    if (unconfirmed === undefined) this.#calls.get(callId)?.apply({ kind: 'callerBack', isAnswered: false });
+    else unconfirmed.isCallerBack = true;
   }
 
   onEngine(isConnected: boolean): void {
     this.#options.log.info({ isConnected }, 'SIP engine');
     if (isConnected && !this.#hasBeenConnected) this.trunks.start();
-    if (isConnected) this.watchers.tellAll();
+    if (isConnected) this.watchers.publishAll();
     this.#hasBeenConnected ||= isConnected;
-    this.#isEngineThere = isConnected;
+    this.#isEngineConnected = isConnected;
   }
 
   onSubscribe({ user, target, event }: Parameters<SignallingListener['onSubscribe']>[0]): number {
@@ -907,15 +969,15 @@ export class CallControl implements SignallingListener, CallHouse {
     this.watchers.remove(subscriptionId);
   }
 
-  /** RFC 3261 10.3, steps 4 and 5. */
+  /** Handles a REGISTER (RFC 3261 10.3, steps 4 and 5). */
   onRegister(request: RegisterRequest): RegisterAnswer {
     const { user, aor, source } = request;
     const seat = this.#peers.findSeat(user);
     if (seat === undefined) return { status: 404, contacts: [] };
-    // A name that nobody has harms nobody, and the phone may have worked with it for years.
+    // An AOR that belongs to no seat is harmless, and the phone may have used it for years.
     const named = this.#peers.findSeat(aor) ?? this.seats.findByExtension(aor) ?? seat;
     if (named.id === seat.id) return this.seats.register(seat, request);
-    // It would show that it is registered, and whoever dials what it is called would ring another phone.
+    // Otherwise the phone would show as registered while calls to its name rang a different phone.
     this.#options.log.warn(
       { seat: seat.id, userName: aor, address: source.address },
       'a phone is not registered: it has the password of this seat and the user name of another; set its user name to the user of the seat',
@@ -924,22 +986,25 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   onIncoming(incoming: IncomingCall): void {
-    if (this.#awaited.delete(incoming.callId)) {
-      this.#callerBack(incoming.callId);
+    if (this.#awaitingInvite.delete(incoming.callId)) {
+      this.#onInviteRedelivered(incoming.callId);
       return;
     }
-    if (this.partner.findUnanswered(incoming.sipCallId) === incoming.callId) this.#keepEarly(incoming);
+    if (this.partner.findUnanswered(incoming.sipCallId) === incoming.callId) this.#holdEarlyInvite(incoming);
     else this.#route(incoming);
   }
 
-  /** The partner's INVITE is here before its facts are read; without them it is a call like any other. */
-  #keepEarly(incoming: IncomingCall): void {
+  /**
+   * Holds an INVITE from the partner until its call state has been read. If no state arrives, it is routed as a new
+   * call.
+   */
+  #holdEarlyInvite(incoming: IncomingCall): void {
     const { legId } = incoming;
     const early: { cause?: string } = {};
-    this.#early.set(legId, early);
-    this.#options.clock.schedule(FACTS_MS_MAX, () => {
-      if (this.#early.get(legId) !== early) return;
-      this.#early.delete(legId);
+    this.#earlyInvites.set(legId, early);
+    this.#options.clock.schedule(CALL_STATE_TIMEOUT_MS, () => {
+      if (this.#earlyInvites.get(legId) !== early) return;
+      this.#earlyInvites.delete(legId);
       if (early.cause === undefined)
         this.#safely(legId, () => {
           this.#route(incoming);
@@ -947,7 +1012,10 @@ export class CallControl implements SignallingListener, CallHouse {
     });
   }
 
-  /** Out of a timer or a promise a fault of ours would end the process, and the next one has the same INVITE again. */
+  /**
+   * Catches errors in timers and promises. They would crash the process, and the next process would receive the same
+   * INVITE.
+   */
   #safely(legId: string, act: () => void): void {
     const { log, signalling } = this.#options;
     try {
@@ -966,7 +1034,7 @@ export class CallControl implements SignallingListener, CallHouse {
     const incoming = { ...received, dialled: dialledOf(received, peer) };
     const { dialled } = incoming;
     if (peer === undefined) {
-      log.warn({ address: source.address, dialled: this.#written(dialled) }, 'nobody we know calls');
+      log.warn({ address: source.address, dialled: this.#redactPin(dialled) }, 'nobody we know calls');
       signalling.refuse(legId, 403);
       return;
     }
@@ -978,13 +1046,13 @@ export class CallControl implements SignallingListener, CallHouse {
     const { legId, dialled } = incoming;
     const plan =
       this.#planReplacing(incoming, peer) ??
-      planRoute(peer.kind, this.#question(dialled, incoming.claimedNumber, seatOf(peer)));
-    if (plan.kind === 'command') this.#serve(incoming, peer, plan);
+      planRoute(peer.kind, this.#routeQuery(dialled, incoming.claimedNumber, seatOf(peer)));
+    if (plan.kind === 'command') this.#handleFeatureCode(incoming, peer, plan);
     else if (plan.kind === 'refuse') {
-      const written = { ...incoming, dialled: this.#written(dialled) };
+      const written = { ...incoming, dialled: this.#redactPin(dialled) };
       log.info({ leg: legId, dialled: written.dialled, reason: plan.reason.key }, 'call refused');
       signalling.refuse(legId, plan.status);
-      this.#noteRefused(written, peer, plan.status);
+      this.#recordRejected(written, peer, plan.status);
     } else if (incoming.sdp !== '') this.#open(incoming, peer, plan);
     else
       this.#answerFirst(incoming, peer, plan).catch((error: unknown) => {
@@ -994,8 +1062,9 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   /**
-   * Phones bring somebody into a call by REFER; by an INVITE with Replaces none takes a place in one, and what it names goes on
-   * (RFC 3891 3). Whoever comes so from outside is served as any caller: refused, he might have nobody any more.
+   * Rejects an INVITE with Replaces from a phone; the named dialog continues (RFC 3891 3). Phones transfer with REFER
+   * instead. From a trunk, such an INVITE is served as an ordinary call, because rejecting it could leave the caller
+   * disconnected.
    */
   #planReplacing({ replaced }: IncomingCall, peer: Peer): RoutePlan | undefined {
     if (replaced === undefined || peer.kind === 'trunk') return undefined;
@@ -1003,22 +1072,22 @@ export class CallControl implements SignallingListener, CallHouse {
     return { kind: 'refuse', status, reason: { key: 'route.replaces', ruleId: undefined, values: {} } };
   }
 
-  #written(dialled: string): string {
+  #redactPin(dialled: string): string {
     return withoutPin(dialled, this.#options.telephony.featureCodes);
   }
 
   onLeg(event: LegEvent): void {
-    const service = this.#services.get(event.legId);
+    const service = this.#featureCodeCalls.get(event.legId);
     if (service !== undefined) {
       if (event.kind === 'ended') service.ended();
       return;
     }
     if (this.callbacks.onLeg(event)) {
-      this.watchers.look();
+      this.watchers.scheduleUpdate();
       return;
     }
-    if (this.tests.onLeg(event) || this.#lateOffers.onLeg(event)) return;
-    const early = this.#early.get(event.legId);
+    if (this.tests.onLeg(event) || this.#delayedOffers.onLeg(event)) return;
+    const early = this.#earlyInvites.get(event.legId);
     if (early !== undefined) {
       if (event.kind === 'ended') early.cause = event.cause;
       return;
@@ -1029,40 +1098,46 @@ export class CallControl implements SignallingListener, CallHouse {
       return;
     }
     const isCallerGone = event.kind === 'ended' && isCaller(call, event.legId);
-    const isUnheard = isCallerGone && event.cause !== 'sent elsewhere' && isUnheardEmergency(call.state);
-    // Whoever talked has talked to the end: only that he hung up was not heard.
+    const isMissedEmergency =
+      isCallerGone && event.cause !== 'sent elsewhere' && isUnansweredEmergency(call.state);
+    // A connected call had finished normally; only the caller's BYE was missed.
     const isServed =
       isCallerGone && event.cause === 'the SIP engine has lost the call' && call.state.name === 'talking';
-    if (isUnheard || (isCallerGone && event.isLost === true && !isServed))
-      this.callbacks.keepLost(call.state);
-    if (event.kind === 'key') this.triggers.onKey(call, event.legId, event.key);
-    else if (event.kind === 'unheard') this.#passUnheard(call.state.ringing[event.legId]);
+    if (isMissedEmergency || (isCallerGone && event.isLost === true && !isServed))
+      this.callbacks.requestForLostCall(call.state);
+    if (event.kind === 'key') this.triggers.onDtmf(call, event.legId, event.key);
+    else if (event.kind === 'unheard') this.#reportNoResponse(call.state.ringing[event.legId]);
     else {
-      // First: a call for which nobody rings any more is over.
+      // Forward first, because a call with no ringing leg left is ended.
       if (event.kind === 'failed') this.#forward(call, event);
       call.apply(eventOfLeg(event));
     }
   }
 
-  /** Who has dialled a colleague goes where the phone sends him, as if he had dialled that; the queue has other seats. */
-  #forward(call: RunningCall, { legId, forwardTo }: Extract<LegEvent, { kind: 'failed' }>): void {
+  /**
+   * Follows a phone's redirect of a directly dialled call, as if the caller had dialled the new target. Queue offers
+   * are not forwarded, because the queue has other seats.
+   */
+  #forward(call: CallSession, { legId, forwardTo }: Extract<LegEvent, { kind: 'failed' }>): void {
     const { ringing, openedWallMs } = call.state;
     const leg = ringing[legId];
     const isDialled = leg?.target.kind === 'seat' && leg.offerId === undefined;
     if (forwardTo === undefined || !isDialled || this.#forwarded.has(call)) return;
-    const plan = planTransfer(this.#question(forwardTo, '', this.seats.findSeat(leg.target.seatId)));
+    const plan = planTransfer(this.#routeQuery(forwardTo, '', this.seats.findSeat(leg.target.seatId)));
     if (plan.kind !== 'dial' && plan.kind !== 'queue') return;
-    if (this.#isTooMuch(call.state.caller, plan)) return;
+    if (this.#exceedsCallLimit(call.state.caller, plan)) return;
     this.#forwarded.add(call);
     const place = plan.kind === 'queue' ? { place: { ...plan.place, arrivedWallMs: openedWallMs } } : {};
     this.#begin(call, { ...plan, ...place });
   }
 
-  /** A phone that was unplugged is registered for two minutes more. */
-  #passUnheard(leg: RingingLeg | undefined): void {
+  /**
+   * Reports an offer that got no SIP response to the ACD. An unplugged phone stays registered for up to two minutes.
+   */
+  #reportNoResponse(leg: RingingLeg | undefined): void {
     if (leg?.offerId === undefined || leg.target.kind !== 'seat') return;
     const { offerId, target } = leg;
-    this.#dispatcher.apply({ kind: 'offerUnheard', offerId, seatId: target.seatId });
+    this.#acd.apply({ kind: 'offerUnheard', offerId, seatId: target.seatId });
   }
 
   async onRenegotiation(
@@ -1074,7 +1149,7 @@ export class CallControl implements SignallingListener, CallHouse {
     if (call === undefined) return { status: 481 };
     try {
       const answer = await call.renew(legId, sdp, ours);
-      // Request Pending: the phone asks again in a moment (RFC 3261 14.1).
+      // 491 Request Pending: the phone retries shortly (RFC 3261 14.1).
       return answer === undefined ? { status: 491 } : { sdp: answer };
     } catch (error) {
       this.#options.log.warn({ err: error, leg: legId }, 'new media refused');
@@ -1089,13 +1164,13 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   onOfferAsked(ours: string): string {
-    return offerToTalk(ours);
+    return sendRecvOffer(ours);
   }
 
   onReferral(legId: string, { number, replaced }: Referral): number {
     const call = this.#legs.get(legId);
     if (call === undefined) return 481;
-    // Whoever rings from outside could have the house call anybody, at its cost and under its number.
+    // Otherwise an external caller could place calls at the hospital's expense and with its caller ID.
     const { caller, other } = call.state;
     const by = [caller, other].find((leg) => leg?.legId === legId);
     if (by?.party.kind !== 'seat') return 403;
@@ -1103,14 +1178,14 @@ export class CallControl implements SignallingListener, CallHouse {
     const asked = replaced === undefined ? undefined : this.#findRinging(replaced.sipCallId, by.party.seatId);
     if (replaced !== undefined && asked === undefined)
       return this.transfers.onReferral(call, legId, replaced);
-    // She does not wait until the colleague has answered: the caller rings there in her place.
+    // Semi-attended transfer: the agent does not wait for an answer, so the transferred party rings the target instead.
     asked?.apply({ kind: 'closeAsked', reason: 'transferred' });
     const seat = this.seats.findSeat(by.party.seatId);
-    const plan = planTransfer(this.#question(asked?.state.dialled ?? number, '', seat));
+    const plan = planTransfer(this.#routeQuery(asked?.state.dialled ?? number, '', seat));
     if (plan.kind === 'queue') {
       const place = { ...plan.place, arrivedWallMs: call.state.openedWallMs };
       call.apply({ kind: 'transferAsked', legId, isReferred: true, to: { kind: 'queue', place } });
-    } else if (this.#isTooMuch(by === caller ? other : caller, plan)) return 486;
+    } else if (this.#exceedsCallLimit(by === caller ? other : caller, plan)) return 486;
     else if (plan.kind === 'dial')
       call.apply({
         kind: 'transferAsked',
@@ -1122,31 +1197,32 @@ export class CallControl implements SignallingListener, CallHouse {
     return 202;
   }
 
-  /** Of a phone that somebody else puts through to the outside, or whose calls are forwarded there. */
-  #isTooMuch(leg: Leg | undefined, plan: RoutePlan): boolean {
-    return leg?.party.kind === 'seat' && this.#findExcess(leg.party, plan) !== undefined;
+  /** Whether transferring or forwarding this seat to an external number would exceed its call limit. */
+  #exceedsCallLimit(leg: Leg | undefined, plan: RoutePlan): boolean {
+    return leg?.party.kind === 'seat' && this.#findExceededLimit(leg.party, plan) !== undefined;
   }
 
-  /** What a seat has dialled, and nobody has answered yet; she may hear the music of a queue. */
-  #findRinging(sipCallId: string, seatId: string): RunningCall | undefined {
+  /** Finds an unanswered call that the seat has dialled. It may be in a queue, playing music on hold. */
+  #findRinging(sipCallId: string, seatId: string): CallSession | undefined {
     return [...this.#calls.values()].find(({ state }) => {
       const { party } = state.caller;
-      const isHers = party.kind === 'seat' && party.seatId === seatId;
-      return state.sipCallId === sipCallId && isHers && state.answeredWallMs === undefined;
+      const isFromSeat = party.kind === 'seat' && party.seatId === seatId;
+      return state.sipCallId === sipCallId && isFromSeat && state.answeredWallMs === undefined;
     });
   }
 
-  // From the relay
+  // rtpengine events
 
   onMedia(event: MediaEvent): void {
     const { log } = this.#options;
     if (event.kind === 'reachable') log.info({ isReachable: event.isReachable }, 'rtpengine');
     else if (event.kind === 'dtmf') {
       const call = this.#legs.get(event.leg.legTag);
-      if (call !== undefined) this.triggers.onKey(call, event.leg.legTag, event.key);
+      if (call !== undefined) this.triggers.onDtmf(call, event.leg.legTag, event.key);
     } else if (event.kind === 'returned') {
       const mediaCallIds = new Set(event.mediaCallIds);
-      for (const call of this.#calls.values()) if (mediaCallIds.has(call.state.mediaCallId)) call.playAgain();
+      for (const call of this.#calls.values())
+        if (mediaCallIds.has(call.state.mediaCallId)) call.restorePlayback();
       void this.rekey(mediaCallIds);
     } else {
       const call = [...this.#calls.values()].find(({ state }) => state.mediaCallId === event.mediaCallId);
@@ -1154,63 +1230,63 @@ export class CallControl implements SignallingListener, CallHouse {
     }
   }
 
-  // What calls ask of the house
+  // Services used by call sessions
 
-  findRoute(target: Target, state: CallState): ReturnType<RouteFinder['find']> {
+  findRoute(target: Target, state: CallState): ReturnType<DestinationResolver['find']> {
     return this.#routes.find(target, state);
   }
 
   greeting({ departmentId = '' }: CallState): readonly string[] {
     const { prompts } = this.#options;
-    const hasKey = this.triggers.hasKey(SPOKEN_KEYS.emergency, 'emergency', departmentId);
+    const hasKey = this.triggers.hasKey(PROMPTED_DIGITS.emergency, 'emergency', departmentId);
     return hasKey ? prompts.spoken('greeting', 'emergencyKey') : prompts.spoken('greeting');
   }
 
   enqueue(callId: string, place: Place): void {
     const { departmentId, priority, skills, arrivedWallMs, trigger, urgentSinceWallMs } = place;
     const mediaNode = this.#options.node;
-    const known = this.#places.get(callId);
-    if (this.#places.delete(callId) && known !== undefined) {
-      this.#dispatcher.apply({ kind: 'entryRestored', entry: { ...known, mediaNode } });
-      // Somebody may have said so while he had no place here.
+    const known = this.#adoptedQueueEntries.get(callId);
+    if (this.#adoptedQueueEntries.delete(callId) && known !== undefined) {
+      this.#acd.apply({ kind: 'entryRestored', entry: { ...known, mediaNode } });
+      // The call may have been raised to an emergency while it had no queue entry here.
       if (trigger !== undefined) this.raiseEmergency(callId, trigger);
       return;
     }
     const entry = { callId, departmentId, priority, skills, arrivedWallMs, mediaNode };
     const urgent = trigger === undefined ? {} : { trigger, urgentSinceWallMs };
-    this.#dispatcher.apply({ kind: 'entryArrived', entry, ...urgent });
+    this.#acd.apply({ kind: 'entryArrived', entry, ...urgent });
   }
 
   leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void {
-    this.#dispatcher.apply({ kind: 'entryLeft', callId, why });
+    this.#acd.apply({ kind: 'entryLeft', callId, why });
   }
 
   moveInQueue(callId: string, { departmentId, priority, skills }: Place): void {
-    this.#dispatcher.apply({ kind: 'entryMoved', callId, departmentId, priority, skills });
+    this.#acd.apply({ kind: 'entryMoved', callId, departmentId, priority, skills });
   }
 
-  keepPlace(state: CallState, place: Place, reason: 'asked'): void {
+  requestCallback(state: CallState, place: Place, reason: 'asked'): void {
     this.callbacks.keep(state, place, reason);
   }
 
   raiseEmergency(callId: string, trigger: string): void {
-    this.#dispatcher.apply({ kind: 'emergencyRaised', callId, trigger });
+    this.#acd.apply({ kind: 'emergencyRaised', callId, trigger });
   }
 
   undoEmergency(callId: string): void {
-    this.#dispatcher.apply({ kind: 'emergencyUndone', callId });
+    this.#acd.apply({ kind: 'emergencyUndone', callId });
   }
 
   claimOffer(offerId: string, seatId: string): void {
-    this.#dispatcher.apply({ kind: 'offerAccepted', offerId, seatId });
+    this.#acd.apply({ kind: 'offerAccepted', offerId, seatId });
   }
 
   refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void {
-    this.#dispatcher.apply({ kind: 'offerRefused', offerId, seatId, why });
+    this.#acd.apply({ kind: 'offerRefused', offerId, seatId, why });
   }
 
   outsideFailed(callId: string): void {
-    this.#dispatcher.apply({ kind: 'emergencyUntaken', callId });
+    this.#acd.apply({ kind: 'emergencyExternalFailed', callId });
   }
 
   partyLost(legId: string): void {
@@ -1230,26 +1306,26 @@ export class CallControl implements SignallingListener, CallHouse {
     this.seats.callEnded(seatId, callId, needsWrapUp);
   }
 
-  ownLeg(legId: string, call: RunningCall): void {
+  ownLeg(legId: string, call: CallSession): void {
     this.#legs.set(legId, call);
   }
 
   onState(state: CallState): void {
-    // What was under way when it was closed is told late.
+    // Ignore a late update from an operation that was in progress when the call closed.
     if (!this.#calls.has(state.callId)) return;
-    // Also when it has ended: until it is closed the partner would take it for one that goes on.
+    // Publish ended calls too; otherwise the partner would treat the call as active until it is closed.
     this.#options.facts.put('call', state.callId, state);
-    this.#tellAnswer(state);
-    this.watchers.look();
+    this.#publishAnswerState(state);
+    this.watchers.scheduleUpdate();
     this.#options.observer.onState(state);
   }
 
-  #tellAnswer({ callId, sipCallId, caller, name }: CallState): void {
+  #publishAnswerState({ callId, sipCallId, caller, name }: CallState): void {
     const isUnanswered = !caller.isAnswered && name !== 'ended';
     if (isUnanswered === this.#unanswered.has(callId)) return;
     if (isUnanswered) this.#unanswered.add(callId);
     else this.#unanswered.delete(callId);
-    this.partner.tell(
+    this.partner.send(
       isUnanswered ? { kind: 'unanswered', callId, sipCallId } : { kind: 'answered', callId },
     );
   }
@@ -1261,11 +1337,11 @@ export class CallControl implements SignallingListener, CallHouse {
 
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void {
     this.#calls.delete(state.callId);
-    this.watchers.look();
+    this.watchers.scheduleUpdate();
     // An adopted call can end before it is queued again, so the ACD never removes its queue record. A callback request
     // under the same ID still needs that record.
     const isQueuedHere = this.queue.entries[state.callId]?.mediaNode === this.#options.node;
-    if (this.#places.delete(state.callId) && !isQueuedHere)
+    if (this.#adoptedQueueEntries.delete(state.callId) && !isQueuedHere)
       this.#options.facts.remove('queueEntry', state.callId);
     this.#options.facts.remove('call', state.callId);
     for (const [legId, call] of this.#legs) if (call.state.callId === state.callId) this.#legs.delete(legId);
@@ -1273,15 +1349,15 @@ export class CallControl implements SignallingListener, CallHouse {
     const { answeredWallMs, departmentId } = state;
     if (answeredWallMs !== undefined && departmentId !== undefined) {
       const { clock, telephony } = this.#options;
-      // Whoever has talked may write for so long before the next caller.
+      // Handling time includes the wrap-up time that the agent gets before the next call.
       const durationMs = clock.wallMs() - answeredWallMs + telephony.wrapUpMs;
-      this.#dispatcher.apply({ kind: 'callHandled', departmentId, durationMs });
+      this.#acd.apply({ kind: 'callHandled', departmentId, durationMs });
     }
     this.#options.observer.onClosed(state, reason, statistics);
     this.callbacks.callClosed(state);
   }
 
-  #question(dialled: string, callerNumber: string, seat: TelephonySeat | undefined): RouteQuestion {
+  #routeQuery(dialled: string, callerNumber: string, seat: TelephonySeat | undefined): RouteQuery {
     const { telephony, clock } = this.#options;
     const nowWallMs = clock.wallMs();
     return {
@@ -1298,32 +1374,34 @@ export class CallControl implements SignallingListener, CallHouse {
 
   #open(incoming: IncomingCall, peer: Peer, plan: CallPlan): void {
     const { callId } = incoming;
-    if (!this.#mayOpen(incoming, peer, plan)) return;
+    if (!this.#admit(incoming, peer, plan)) return;
     const call = this.#start(this.#prepare(incoming, peer, plan));
     this.#legs.set(callerLegId(callId), call);
     this.#begin(call, plan);
   }
 
-  #begin(call: RunningCall, plan: CallPlan): void {
+  #begin(call: CallSession, plan: CallPlan): void {
     const { party } = call.state.caller;
-    // The number that he has on his telephone may be that of a department which sleeps.
+    // A caller who is owed an emergency callback may be dialling the number of a department that is closed.
     if (plan.kind === 'closed' && party.kind === 'trunk' && this.#awaitsEmergency(party)) {
       const { departmentId, reason } = plan;
       const { openedWallMs: arrivedWallMs } = call.state;
       const place = { departmentId, priority: 0, skills: [], arrivedWallMs, trigger: undefined };
-      this.#place(call, { kind: 'queue', place, reason });
+      this.#applyQueuePlan(call, { kind: 'queue', place, reason });
       return;
     }
-    // The first event ends it already, and a call that has ended opens no record.
+    // The first event ends this call, and an ended call opens no CDR, so open it now.
     if (plan.kind === 'closed') this.#options.observer.onState(call.state);
     if (plan.kind === 'dial')
       call.apply({ kind: 'dialled', target: this.#withTrunks(plan.target, isUrgent(call.state)) });
-    else this.#place(call, plan);
+    else this.#applyQueuePlan(call, plan);
   }
 
-  #place(call: RunningCall, plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): void {
+  #applyQueuePlan(call: CallSession, plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): void {
     const event = firstEventOf(
-      plan.kind === 'queue' ? { ...plan, place: this.#takeUp(call.state, plan.place) } : plan,
+      plan.kind === 'queue'
+        ? { ...plan, place: this.#inheritCallbackPosition(call.state, plan.place) }
+        : plan,
     );
     if (plan.kind !== 'queue' || plan.place.trigger === undefined) {
       call.apply(event);
@@ -1336,48 +1414,58 @@ export class CallControl implements SignallingListener, CallHouse {
     call.apply({ kind: 'triggerNoted', triggerId });
   }
 
-  #takeUp(state: CallState, place: Place): Place {
-    return this.callbacks.takeUp(state, place, this.#stopCalling(numberOf(state)));
+  #inheritCallbackPosition(state: CallState, place: Place): Place {
+    return this.callbacks.inheritPosition(state, place, this.#cancelActiveCallback(numberOf(state)));
   }
 
-  /** Whether this is an emergency that is to be called back, or is being called in this moment. */
+  /** Whether an emergency callback to this caller is pending or in progress. */
   #awaitsEmergency({ number, withheldNumber }: Extract<Party, { readonly kind: 'trunk' }>): boolean {
     const called = withheldNumber ?? number;
     const isCalled = (one: CallState): boolean => isUrgent(one) && this.callbacks.isCalling(one, called);
     return this.callbacks.awaitsEmergency(called) || this.calls.some(isCalled);
   }
 
-  /** The partner is to call back an emergency who has called here meanwhile: he waits as one, and is not called any more. */
-  #joinKept({ callback, emergency }: QueueEntry): void {
+  /**
+   * Handles an emergency callback on the partner whose caller has meanwhile called this node: the call becomes an
+   * emergency and the callback is cancelled.
+   */
+  #mergePartnerCallback({ callback, emergency }: QueueEntry): void {
     if (callback === undefined || emergency === undefined) return;
     const call = this.#findCaller(callback.number);
     if (call === undefined) return;
     const { state } = call;
     if (state.place !== undefined && !isUrgent(state))
       call.apply({ kind: 'emergencyRaised', trigger: emergency.trigger });
-    this.partner.tell({ kind: 'callbackOver', number: callback.number });
+    this.partner.send({ kind: 'callbackOver', number: callback.number });
   }
 
-  /** Who calls by this number, and waits or talks. @param exceptId of a call that is over */
-  #findCaller(number: string, exceptId?: string): RunningCall | undefined {
+  /**
+   * Finds a queued or connected inbound call from this number.
+   * @param exceptId An ended call to ignore.
+   */
+  #findCaller(number: string, exceptId?: string): CallSession | undefined {
     return [...this.#calls.values()].find(
       ({ state }) =>
         state.callId !== exceptId &&
         state.direction === 'inbound' &&
         (state.name === 'talking' || state.place !== undefined) &&
-        this.callbacks.isOf({ number }, state),
+        this.callbacks.isForCaller({ number }, state),
     );
   }
 
-  /** The call-taker who calls him back in this moment is free again. */
-  #stopCalling(number: string): KeptPlace | undefined {
+  /** Cancels a callback to this number that is in progress, which frees its agent. */
+  #cancelActiveCallback(number: string): CallbackRequest | undefined {
     const calling = [...this.#calls.values()].find((one) => this.callbacks.isCalling(one.state, number));
     calling?.apply({ kind: 'closeAsked', reason: 'transferred' });
     return calling?.state.callback;
   }
 
-  /** @returns false: he was sent elsewhere, where he has a record; here only when there is nobody else */
-  #mayOpen(incoming: IncomingCall, peer: Peer, plan: RoutePlan): boolean {
+  /**
+   * Applies admission control and rejects the INVITE if it fails.
+   * @returns false if the call was rejected. A call that is sent elsewhere gets a CDR here only if no other node can
+   *   take it.
+   */
+  #admit(incoming: IncomingCall, peer: Peer, plan: RoutePlan): boolean {
     const { signalling, log, isStandby, isFenced } = this.#options;
     const { legId } = incoming;
     const party = partyOf(incoming, peer);
@@ -1387,53 +1475,53 @@ export class CallControl implements SignallingListener, CallHouse {
       signalling.refuse(legId, 503, STANDBY_RETRY_SECONDS);
       return false;
     }
-    // Without Retry-After: for that time a carrier would bring no emergency either (RFC 3261 21.5.4).
+    // No Retry-After, because the carrier would also withhold emergency calls for that period (RFC 3261 21.5.4).
     if (party.kind === 'trunk' && isFenced()) {
       signalling.refuse(legId, 503);
-      this.#noteTurnedAway(incoming, peer, 503);
+      this.#recordRejectedThrottled(incoming, peer, 503);
       return false;
     }
-    // Who calls outside may call for help, and gets an offer of ours.
+    // An outbound call may be a call for help, so it is accepted and gets our own SDP offer.
     if (incoming.isUnreadable === true && !(plan.kind === 'dial' && plan.isOutbound)) {
       signalling.refuse(legId, 415);
-      this.#noteTurnedAway(incoming, peer, 415);
+      this.#recordRejectedThrottled(incoming, peer, 415);
       return false;
     }
-    const excess = this.#findExcess(party, plan);
+    const excess = this.#findExceededLimit(party, plan);
     if (excess !== undefined) {
       log.warn({ leg: legId, why: excess }, 'too many calls of one caller');
       signalling.refuse(legId, 486);
-      this.#noteTurnedAway(incoming, peer, 486);
+      this.#recordRejectedThrottled(incoming, peer, 486);
       return false;
     }
-    const why = this.#whyElsewhere(incoming, peer);
+    const why = this.#findRedirectReason(incoming, peer);
     if (why === undefined) return true;
     log.info({ leg: legId, why }, 'call sent elsewhere');
     signalling.refuse(legId, 503);
-    if (!this.partner.takesCalls) this.#noteTurnedAway(incoming, peer, 503);
+    if (!this.partner.takesCalls) this.#recordRejectedThrottled(incoming, peer, 503);
     return false;
   }
 
-  #findExcess(party: Party, plan: RoutePlan): string | undefined {
+  #findExceededLimit(party: Party, plan: RoutePlan): string | undefined {
     const { telephony } = this.#options;
-    return findExcess(party, plan, this.calls, { telephony, routing: this.#routing });
+    return findExceededLimit(party, plan, this.calls, { telephony, routing: this.#routing });
   }
 
-  /** A flood must not cost the disk what it costs nobody else: of many some are enough. */
-  #noteTurnedAway(incoming: IncomingCall, peer: Peer, status: number): void {
+  /** Writes a CDR for a rejected call, rate-limited so that a flood cannot overload the disk. */
+  #recordRejectedThrottled(incoming: IncomingCall, peer: Peer, status: number): void {
     const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs - this.#turnedAwayMs < TURNED_AWAY_EVERY_MS) return;
-    this.#turnedAwayMs = nowMs;
-    this.#noteRefused(incoming, peer, status);
+    if (nowMs - this.#lastRejectedCdrMs < REJECTED_CDR_INTERVAL_MS) return;
+    this.#lastRejectedCdrMs = nowMs;
+    this.#recordRejected(incoming, peer, status);
   }
 
-  /** Whoever asks later why nobody was reached finds the call. */
-  #noteRefused(incoming: IncomingCall, peer: Peer, status: number): void {
-    this.#noteOver(incoming, peer, 'refused', { status: String(status) });
+  /** Writes a CDR for a rejected call so that the failure can be investigated later. */
+  #recordRejected(incoming: IncomingCall, peer: Peer, status: number): void {
+    this.#recordEnded(incoming, peer, 'refused', { status: String(status) });
   }
 
-  /** A call that was over before it was one. */
-  #noteOver(incoming: IncomingCall, peer: Peer, reason: EndReason, detail: CallStep['detail']): void {
+  /** Writes a CDR for a call that ended before it was set up. */
+  #recordEnded(incoming: IncomingCall, peer: Peer, reason: EndReason, detail: CallStep['detail']): void {
     const { observer } = this.#options;
     this.#opened += 1;
     const state = this.#prepare(incoming, peer, undefined);
@@ -1443,26 +1531,27 @@ export class CallControl implements SignallingListener, CallHouse {
     observer.onClosed(ended, reason, undefined);
   }
 
-  /** He has offered nothing: he gets our offer, and waits as one who is answered. */
+  /** Handles an INVITE without SDP: answers with our own offer, then routes the caller as already answered. */
   async #answerFirst(incoming: IncomingCall, peer: Peer, plan: CallPlan): Promise<void> {
-    if (!this.#mayOpen(incoming, peer, plan)) return;
+    if (!this.#admit(incoming, peer, plan)) return;
     const { callId, legId, localAddress } = incoming;
     const mediaCallId = this.newMediaCallId(callId);
     const isEmergency = plan.kind === 'queue' && plan.place.trigger !== undefined;
     const leg = { mediaCallId, legTag: legId, home: this.#homeOf(localAddress), isEmergency };
     const profile = peer.kind === 'trunk' ? peer.trunk.media : peer.seat.media;
-    const outcome = await this.#lateOffers.answer(leg, profile, localAddress);
+    const outcome = await this.#delayedOffers.answer(leg, profile, localAddress);
     if (outcome.kind === 'answered') {
       const { sdp, hasRelay } = outcome;
-      this.#takeIn({ ...incoming, sdp }, peer, { mediaCallId, hasRelay });
-    } else if (outcome.kind === 'refused') this.#noteRefused(incoming, peer, outcome.status);
-    else this.#noteOver(incoming, peer, 'abandoned', {});
+      this.#openAnswered({ ...incoming, sdp }, peer, { mediaCallId, hasRelay });
+    } else if (outcome.kind === 'refused') this.#recordRejected(incoming, peer, outcome.status);
+    else this.#recordEnded(incoming, peer, 'abandoned', {});
   }
 
-  #whyElsewhere({ waitedMs }: IncomingCall, peer: Peer): string | undefined {
+  #findRedirectReason({ waitedMs }: IncomingCall, peer: Peer): string | undefined {
     if (this.#isDraining && (this.partner.takesCalls || !this.hasPartner)) return 'the node is drained';
     if (this.#options.media.isHung) return 'the relay does not answer';
-    // Staff are few, and somebody may depend on the colleague or the ambulance that they call.
+    // Seat calls are exempt from the limits: they are few, and a patient may depend on the colleague or ambulance being
+    // called.
     if (peer.kind === 'seat') return undefined;
     const { id } = peer.trunk;
     if (this.lines.isFull(id)) return `trunk ${id} has as many calls as it may`;
@@ -1483,19 +1572,20 @@ export class CallControl implements SignallingListener, CallHouse {
   }
 
   /**
-   * Answered already.
-   * @param media at the relay; undefined: he was a test call, with a relay's call of its own
+   * Opens and routes a call whose caller has already been answered.
+   * @param media The existing rtpengine session; undefined if the call was first treated as a test call, which had its
+   *   own session.
    */
-  #takeIn(
+  #openAnswered(
     incoming: IncomingCall,
     peer: Peer,
     media?: { readonly mediaCallId: string; readonly hasRelay: boolean },
   ): void {
     const { dialled, callId, legId } = incoming;
-    const plan = planRoute(peer.kind, this.#question(dialled, incoming.claimedNumber, seatOf(peer)));
+    const plan = planRoute(peer.kind, this.#routeQuery(dialled, incoming.claimedNumber, seatOf(peer)));
     if (plan.kind === 'refuse' || plan.kind === 'command') {
       this.#options.signalling.end(legId);
-      this.#noteRefused(incoming, peer, 480);
+      this.#recordRejected(incoming, peer, 480);
       return;
     }
     const state = this.#prepare(incoming, peer, plan);
@@ -1510,15 +1600,15 @@ export class CallControl implements SignallingListener, CallHouse {
     if (plan.kind === 'queue') call.apply({ kind: 'callerAnswered' });
   }
 
-  /** A call-taker is on the line already. */
+  /** Dials a callback. The agent is already on the line. */
   #callBack(state: CallState): void {
     const { callId, caller, callback } = state;
     if (callback === undefined) return;
     const { trunkId, number: written, attempts } = callback;
-    // Carriers write their callers in many ways, and each wants to be given a number in its own.
+    // Carriers present caller numbers in many formats, and each expects dialled numbers in its own format.
     const number = this.#normalise(written);
     const target = this.#withTrunks({ kind: 'trunk', trunkIds: [trunkId], number }, isUrgent(state));
-    // Without a line nobody has rung at his place.
+    // If no trunk is available the caller's phone never rings, so the attempt does not count.
     const made = target.trunkIds.length === 0 ? attempts - 1 : attempts;
     const call = this.#start({ ...state, callback: { ...callback, attempts: made } });
     this.#legs.set(caller.legId, call);
@@ -1530,15 +1620,15 @@ export class CallControl implements SignallingListener, CallHouse {
     return normaliseNumber(number, this.#routing.numberPlan) ?? number;
   }
 
-  #start(state: CallState): RunningCall {
+  #start(state: CallState): CallSession {
     this.#opened += 1;
     return this.#run(state);
   }
 
-  #run(state: CallState): RunningCall {
+  #run(state: CallState): CallSession {
     const { signalling, media, prompts, telephony, clock, log } = this.#options;
     const { ringFirstMs } = telephony;
-    const call = new RunningCall(state, {
+    const call = new CallSession(state, {
       media,
       signalling,
       house: this,
@@ -1557,7 +1647,10 @@ export class CallControl implements SignallingListener, CallHouse {
     return node;
   }
 
-  /** Over which trunks it can go now, and in which order. @param isUrgent it may take the last line */
+  /**
+   * Narrows a target to the trunks that are usable now, in order of preference.
+   * @param isUrgent Whether the call may use the last free channel.
+   */
   #withTrunks<T extends Target>(target: T, isUrgent = false): T {
     if (target.kind === 'seat') return target;
     const { telephony, log } = this.#options;
@@ -1567,14 +1660,18 @@ export class CallControl implements SignallingListener, CallHouse {
     return { ...target, trunkIds };
   }
 
-  #serve(incoming: IncomingCall, peer: Peer, { command }: Extract<RoutePlan, { kind: 'command' }>): void {
+  #handleFeatureCode(
+    incoming: IncomingCall,
+    peer: Peer,
+    { command }: Extract<RoutePlan, { kind: 'command' }>,
+  ): void {
     const { signalling, media, prompts, clock, rng, log } = this.#options;
     const { legId } = incoming;
     if (peer.kind !== 'seat') {
       signalling.refuse(legId, 404);
       return;
     }
-    const service = new ServiceCall({
+    const service = new FeatureCodeCall({
       incoming,
       media,
       signalling,
@@ -1585,55 +1682,58 @@ export class CallControl implements SignallingListener, CallHouse {
       home: this.#homeOf(incoming.localAddress),
       seat: peer.seat,
       onEnd: () => {
-        this.#services.delete(legId);
-        this.#tellDialling();
+        this.#featureCodeCalls.delete(legId);
+        this.#publishDialling();
       },
     });
-    this.#services.set(legId, service);
-    // Before it is done: whoever is ready by it would be rung at once.
-    this.#tellDialling();
+    this.#featureCodeCalls.set(legId, service);
+    // Publish this before the command runs; otherwise an agent who becomes ready would be rung immediately.
+    this.#publishDialling();
     void service.run(this.command(peer.seat.id, command));
   }
 
   get #dialling(): readonly string[] {
-    return [...this.#services.values()].map(({ seatId }) => seatId);
+    return [...this.#featureCodeCalls.values()].map(({ seatId }) => seatId);
   }
 
-  #tellDialling(): void {
+  #publishDialling(): void {
     const seatIds = this.#dialling;
     this.seats.setDialling('here', seatIds);
-    this.partner.tell({ kind: 'dialling', seatIds });
+    this.partner.send({ kind: 'dialling', seatIds });
   }
 
-  /** What the call-taker at the seat has dialled, or somebody says for him. @returns the prompt that says what came of it */
+  /**
+   * Executes a feature-code command that the seat's agent dialled or that was sent on the agent's behalf.
+   * @returns The name of the prompt that announces the result.
+   */
   command(seatId: string, command: FeatureCommand): Promise<string> {
-    return obeyCommand({
-      here: () => this.#obey(seatId, command),
+    return executeCommand({
+      here: () => this.#executeLocally(seatId, command),
       atPartner: () => this.partner.command(seatId, command),
       clock: this.#options.clock,
     });
   }
 
-  /** What was dialled here or at the partner, as far as this node can. */
-  #obey(seatId: string, command: FeatureCommand): Promise<string> {
+  /** Executes a command dialled on this node or the partner, as far as this node is able to. */
+  #executeLocally(seatId: string, command: FeatureCommand): Promise<string> {
     if (command.kind === 'emergency') return Promise.resolve(this.triggers.hotKey(seatId));
     return this.seats.command(seatId, command);
   }
 
   #onDispatch(effect: DispatchEffect): void {
-    if (effect.kind === 'seatSilent') {
-      this.seats.setSilent(effect.seatId);
+    if (effect.kind === 'seatMissedCalls') {
+      this.seats.setNotReadyAfterMisses(effect.seatId);
       return;
     }
     if (effect.kind === 'askPartner' || effect.kind === 'turnDown' || effect.kind === 'rang') {
-      this.partner.tell(effect);
+      this.partner.send(effect);
       return;
     }
-    this.watchers.look();
+    this.watchers.scheduleUpdate();
     if (effect.kind === 'ignored' || this.callbacks.onDispatch(effect)) return;
     const call = this.#calls.get(effect.callId);
     if (call === undefined) {
-      // It ended while the queue decided.
+      // The call ended while the ACD was deciding.
       if (effect.kind !== 'withdraw') this.leaveQueue(effect.callId, 'abandoned');
       return;
     }
@@ -1644,20 +1744,20 @@ export class CallControl implements SignallingListener, CallHouse {
     }
     const event = this.#eventOfDispatch(effect);
     if (event !== undefined) call.apply(event);
-    else if (effect.kind === 'announce') call.announce(this.#placeAnnouncement(effect), 'skip');
-    else if (effect.kind === 'offerCallback' && this.#mayAskBack(call.state))
+    else if (effect.kind === 'announce') call.announce(this.#positionAnnouncement(effect), 'skip');
+    else if (effect.kind === 'offerCallback' && this.#mayOfferCallback(call.state))
       call.announce(this.#options.prompts.spoken('callbackOffer'), 'wait');
   }
 
-  #mayAskBack(state: CallState): boolean {
-    const hasKey = this.triggers.hasKey(SPOKEN_KEYS.callback, 'callback', state.departmentId ?? '');
-    return hasKey && this.callbacks.canKeep(state);
+  #mayOfferCallback(state: CallState): boolean {
+    const hasKey = this.triggers.hasKey(PROMPTED_DIGITS.callback, 'callback', state.departmentId ?? '');
+    return hasKey && this.callbacks.canCallBack(state);
   }
 
   #eventOfDispatch(
     effect: Exclude<
       DispatchEffect,
-      { kind: 'seatSilent' | 'ignored' | 'askPartner' | 'turnDown' | 'rang' | 'overflowed' }
+      { kind: 'seatMissedCalls' | 'ignored' | 'askPartner' | 'turnDown' | 'rang' | 'overflowed' }
     >,
   ): CallEvent | undefined {
     switch (effect.kind) {
@@ -1681,11 +1781,11 @@ export class CallControl implements SignallingListener, CallHouse {
     }
   }
 
-  #placeAnnouncement({
+  #positionAnnouncement({
     position,
     estimateMs,
   }: Extract<DispatchEffect, { kind: 'announce' }>): readonly string[] {
-    return this.#options.prompts.place(position, estimateMs);
+    return this.#options.prompts.positionAnnouncement(position, estimateMs);
   }
 }
 
@@ -1713,19 +1813,24 @@ function partyOf({ claimedNumber, isPrivate }: IncomingCall, peer: Peer): Party 
   return { kind: 'trunk', trunkId: peer.trunk.id, ...shown };
 }
 
-/** A carrier at which we are registered calls our Contact: what was dialled is in To. */
+/**
+ * Returns the dialled number. A carrier that we register with calls our Contact, so the dialled number is in the To
+ * header.
+ */
 function dialledOf({ dialled, to }: IncomingCall, peer: Peer | undefined): string {
   const isContact =
     peer?.kind === 'trunk' && peer.trunk.kind === 'registering' && peer.trunk.user === dialled;
   return isContact && to !== '' ? to : dialled;
 }
 
-function isCaller({ state }: RunningCall, legId: string): boolean {
+function isCaller({ state }: CallSession, legId: string): boolean {
   return state.caller.legId === legId;
 }
 
-/** Nobody knows what has happened to him: whoever gives up may be unable to talk. */
-function isUnheardEmergency({ place, answeredWallMs }: CallState): boolean {
+/**
+ * Whether this is an emergency that no agent has answered. A caller who abandons such a call may be unable to speak.
+ */
+function isUnansweredEmergency({ place, answeredWallMs }: CallState): boolean {
   return place?.trigger !== undefined && answeredWallMs === undefined;
 }
 
@@ -1740,7 +1845,7 @@ function answeredLegsOf(state: CallState | undefined): readonly string[] {
   return legs.flatMap((leg) => (leg?.isAnswered === true ? [leg.legId] : []));
 }
 
-/** Smaller goes first. */
+/** Sort key: emergencies first, then the oldest call. */
 function urgencyOf(state: CallState): number {
   const { openedWallMs } = state;
   return isUrgent(state) ? openedWallMs - Number.MAX_SAFE_INTEGER : openedWallMs;

@@ -1,4 +1,4 @@
-/** Operating errors of call control, as whoever gives it orders meets them. */
+/** Operating errors that call control returns to clients of its admin socket. */
 import { defineErrors } from '../../cluster/base/errors.js';
 
 export const applianceErrors = defineErrors({

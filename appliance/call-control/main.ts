@@ -1,10 +1,10 @@
 /**
- * Call control of one node: calls, queues, seats, emergencies.
+ * Entry point of a node's call control: calls, queues, seats and emergencies.
  *
- *     node dist/appliance/call-control/main.js --site FILE --node FILE --telephony FILE --routing FILE
+ *     node dist/appliance/main.js --site FILE --node FILE --telephony FILE --routing FILE
  *
- * Invariant: no call waits for the store, the panel or the partner's call control, and none ends because this process
- * does: the engine keeps its dialogs, the relay its media (docs/continuity.md).
+ * Invariant: no call waits for the store, the panel or the partner's call control, and no call ends because this
+ * process does. The SIP engine keeps the dialogs and rtpengine keeps the media (docs/continuity.md).
  */
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';
@@ -16,71 +16,79 @@ import { callRpc, serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng, type Rng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { RedisLiveFacts } from '../../cluster/live-state/redis-live-records.js';
+import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
-import { findStanding, isIsland } from '../../cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
 import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
-import { readApplianceDocuments, type ApplianceDocuments } from '../../firmware-config/load/read-config.js';
+import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
 import {
   findPartner,
   relayInterfaceOf,
   relayLoopbackOf,
   serviceAddressesOf,
 } from '../../firmware-config/derive/site-nodes.js';
-import { standingFile } from '../../firmware-config/paths/site-role-file.js';
+import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
 import { CallControl, type CallControlOptions } from './call-control.js';
-import { CallRecords } from './cdr/cdr-writer.js';
-import { EngineWatch } from './replication/dialog-sync-monitor.js';
+import { CdrWriter } from './cdr/cdr-writer.js';
+import { DialogSyncMonitor } from './replication/dialog-sync-monitor.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/open-cdr-store.js';
 import { openPartner } from './replication/open-partner-link.js';
-import { openCounters, openPartnerRecords } from './replication/open-srtp-sync.js';
+import { openSrtpSync, openPartnerRecords } from './replication/open-srtp-sync.js';
 import { openReconciler } from './failover/open-reconciler.js';
 import type { Reconciler } from './failover/reconciler.js';
-import { OwnGeneration, type Holding, type OwnGenerationOptions } from './replication/address-ownership.js';
+import {
+  AddressOwnership,
+  type Holding,
+  type AddressOwnershipOptions,
+} from './replication/address-ownership.js';
 import { ToneParty } from './media/tone-party.js';
 import { RtpengineMedia } from './media/rtpengine-media.js';
 import { checkInWorker } from './config/validate-in-worker.js';
-import { openBooks, type Books, type OpenBooksOptions } from './config/open-config.js';
+import { openConfig, type RuntimeConfig, type OpenConfigOptions } from './config/open-config.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
-import { closeLeftOver, takeUpPast } from './failover/restart-recovery.js';
-import { PromptFiles, type PromptLanguage } from './prompts/prompt-resolver.js';
-import { RecordedPrompts } from './prompts/custom-prompts.js';
+import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
+import { PromptResolver, type PromptLanguage } from './prompts/prompt-resolver.js';
+import { CustomPrompts } from './prompts/custom-prompts.js';
 import { readTrunkSecrets } from './trunks/trunk-secrets.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 
-/** Half the time of the watchdog (firmware-config/services/plan-telephony.ts): slow is not dead. */
-const ALIVE_MS_MAX = 10_000;
+/**
+ * Half the watchdog interval (firmware-config/services/plan-telephony.ts), so that a slow process is not treated as
+ * dead.
+ */
+const LIVENESS_TIMEOUT_MS = 10_000;
 const LOOPBACK = '127.0.0.1';
-const SECRET_EVERY_MS = 200;
-const ENGINE_STATUS_MS_MAX = 1000;
-const LINK_MS_MAX = 2500;
-const CLOCK_EVERY_MS = 20;
+const SECRET_RETRY_MS = 200;
+const ENGINE_STATUS_TIMEOUT_MS = 1000;
+const LINK_TIMEOUT_MS = 2500;
+const CLOCK_POLL_INTERVAL_MS = 20;
 
-interface Surroundings {
+interface ProcessContext {
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** The engine's unit makes it; whichever of the two starts first, this one waits. */
+/** Reads the engine's secret. The engine's unit creates the file, so this waits if call control started first. */
 async function readSecret(path: string, clock: Clock, log: Log): Promise<string> {
-  for (let isTold = false; ; isTold = true) {
+  for (let hasLogged = false; ; hasLogged = true) {
     try {
       return (await readFile(path, 'utf8')).trim();
     } catch (error) {
-      if (!isTold) log.warn({ err: error }, 'the SIP engine has not been here yet, waiting for its secret');
-      await clock.sleep(SECRET_EVERY_MS);
+      if (!hasLogged)
+        log.warn({ err: error }, 'the SIP engine has not been here yet, waiting for its secret');
+      await clock.sleep(SECRET_RETRY_MS);
     }
   }
 }
 
 function mediaOf(
-  { site: { ports }, own }: ApplianceDocuments,
+  { site: { ports }, own }: ApplianceConfigs,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
   copies: RelayRecords | undefined,
   control: () => CallControl,
@@ -90,7 +98,7 @@ function mediaOf(
     dtmfPort: ports.dtmfLog,
     loopback: relayLoopbackOf(own.id),
     interfaceOf: relayInterfaceOf,
-    readCopy: async (mediaCallId) => (await copies?.tellHere(mediaCallId)) === true,
+    readCopy: async (mediaCallId) => (await copies?.notifyLocal(mediaCallId)) === true,
     clock,
     log,
     onEvent: (event) => {
@@ -99,11 +107,11 @@ function mediaOf(
   });
 }
 
-/** Of the product, or of the hospital in their place. */
-function promptsOf({ node, telephony }: ApplianceDocuments, recordings: RecordedPrompts): PromptFiles {
+/** Creates the prompt resolver. The hospital's custom recordings override the built-in prompts. */
+function promptsOf({ node, telephony }: ApplianceConfigs, recordings: CustomPrompts): PromptResolver {
   const folder = `${node.paths.wardline}/artefacts/prompts`;
   const languages = (): readonly PromptLanguage[] => telephony.prompts.languageOrder;
-  return new PromptFiles(folder, languages, (prompt) => recordings.find(prompt));
+  return new PromptResolver(folder, languages, (prompt) => recordings.find(prompt));
 }
 
 function openSelfTest({
@@ -117,38 +125,38 @@ function openSelfTest({
   readonly rng: Rng;
 }): SelfTest {
   const startedMs = parts.clock.monotonicMs();
-  /** The link to a partner that is there may come up a moment later. */
+  /** Whether there is no partner to wait for. The link to a running partner may take a moment to come up. */
   const isAlone = (): boolean => {
-    const isDue = parts.clock.monotonicMs() - startedMs >= LINK_MS_MAX;
+    const isDue = parts.clock.monotonicMs() - startedMs >= LINK_TIMEOUT_MS;
     return !control.hasPartner || (isDue && !control.partner.isUp);
   };
   return new SelfTest({
     ...parts,
     openParty: (hz) => ToneParty.open(LOOPBACK, hz, parts.clock, rng),
-    isEngineThere: () => control.isEngineThere,
-    hasCopies: () => reconciler.areCopiesTold || isAlone(),
+    isEngineConnected: () => control.isEngineConnected,
+    hasCopies: () => reconciler.areReplicasReported || isAlone(),
     newMediaCallId: createIdSource({ node: parts.node, clock: parts.clock, rng }),
   });
 }
 
-/** Whoever goes by which service addresses this node has is told at each look. */
+/** On each poll, notifies the components that depend on which service addresses this node holds. */
 function watchHolders(
   node: string,
-  options: Omit<OwnGenerationOptions, 'onHolder'>,
-  told: () => {
+  options: Omit<AddressOwnershipOptions, 'onHolder'>,
+  listeners: () => {
     readonly takeover: Takeover;
     readonly control: CallControl;
     readonly stored: StoredCallbacks;
   },
-): OwnGeneration {
+): AddressOwnership {
   const onHolder = (holding: Holding): void => {
-    const { takeover, control, stored } = told();
+    const { takeover, control, stored } = listeners();
     const { home, holder } = holding;
     takeover.onHolder(holding);
     control.registrar.setHeld(home, holder === node);
     stored.onHolder(home, holder === node);
   };
-  return new OwnGeneration({ ...options, onHolder });
+  return new AddressOwnership({ ...options, onHolder });
 }
 
 interface StoredParts {
@@ -164,17 +172,17 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
     store: store.callbacks,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
     settled: () => takeover.settled,
-    isKnown: (entryId) => control.knowsPlace(entryId),
+    isKnown: (entryId) => control.hasQueueEntry(entryId),
     recall: (record) => {
-      control.callbacks.recall(record);
+      control.callbacks.restoreFromStore(record);
     },
     clock,
     log,
   });
 }
 
-function standingOf(file: string): Pick<CallControlOptions, 'isIsland' | 'isFenced'> {
-  return { isIsland: () => isIsland(file), isFenced: () => findStanding(file) === 'fenced' };
+function siteRoleChecks(file: string): Pick<CallControlOptions, 'isIsolated' | 'isFenced'> {
+  return { isIsolated: () => isIsolated(file), isFenced: () => findSiteRole(file) === 'fenced' };
 }
 
 function startCalls(control: CallControl, clock: SteadyClock): void {
@@ -182,48 +190,48 @@ function startCalls(control: CallControl, clock: SteadyClock): void {
   followClock(clock, control);
 }
 
-/** At once: until then the partner, which knows that the clock was set, reads our times wrongly. */
+/** Applies clock steps promptly. Until then the partner, which has seen the step, would misinterpret our timestamps. */
 function followClock(clock: SteadyClock, control: CallControl): void {
   const byMs = clock.follow();
   if (byMs !== 0) control.onClockSet(byMs);
-  clock.schedule(CLOCK_EVERY_MS, () => {
+  clock.schedule(CLOCK_POLL_INTERVAL_MS, () => {
     followClock(clock, control);
   });
 }
 
-/** To whoever has started this process, and from now on that it is alive: it answers at its socket. */
-function announce(socket: string, clock: Clock, log: Log): ReturnType<typeof openServiceNotify> {
+/** Reports readiness to the service manager and starts the watchdog, which checks that the admin socket responds. */
+function notifyReady(socket: string, clock: Clock, log: Log): ReturnType<typeof openServiceNotify> {
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready('takes calls');
   notify.startWatchdog(async () => {
-    await callRpc({ path: socket, method: 'status', deadlineMs: ALIVE_MS_MAX, clock });
+    await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
     return true;
   });
   return notify;
 }
 
-/** From now on it is asked, and counts as ready. */
-async function answerOrders(
-  node: ApplianceDocuments['node'],
-  { clock, log, ...parts }: Omit<AdminParts, 'engine'> & Surroundings,
+/** Opens the admin socket and reports the process as ready. */
+async function serveAdminSocket(
+  node: ApplianceConfigs['node'],
+  { clock, log, ...parts }: Omit<AdminParts, 'engine'> & ProcessContext,
 ) {
   const path = sipEngineFiles(node).adminSocket;
   const ask = (): Promise<unknown> =>
-    callRpc({ path, method: 'status', deadlineMs: ENGINE_STATUS_MS_MAX, clock });
-  const engine = new EngineWatch({ ask, clock });
+    callRpc({ path, method: 'status', deadlineMs: ENGINE_STATUS_TIMEOUT_MS, clock });
+  const engine = new DialogSyncMonitor({ ask, clock });
   engine.start();
   const socket = `${node.paths.run}/calls/admin.sock`;
   const admin = await serveRpc(socket, adminMethods({ ...parts, engine }), 0o660);
-  return { admin, engine, notify: announce(socket, clock, log) };
+  return { admin, engine, notify: notifyReady(socket, clock, log) };
 }
 
-/** What outlives this machine: records of calls, the rules by which they are routed, and the people who take them. */
+/** Opens the durable data: CDRs and the routing and staff configuration. */
 async function openDurable(
-  { site, node, own, telephony, routing }: ApplianceDocuments,
+  { site, node, own, telephony, routing }: ApplianceConfigs,
   { clock, rng, log }: Pick<OpenRecordsOptions, 'clock' | 'rng' | 'log'>,
-  onChange: OpenBooksOptions['onChange'],
-): Promise<{ readonly store: OpenedRecords; readonly books: Books }> {
+  onChange: OpenConfigOptions['onChange'],
+): Promise<{ readonly store: OpenedRecords; readonly books: RuntimeConfig }> {
   const folder = `${node.paths.data}/calls`;
   const others = site.nodes.filter(({ id }) => id !== own.id).map(({ address }) => address);
   const store = await openRecords({
@@ -234,11 +242,11 @@ async function openDurable(
     log,
     storeHosts: [own.address, ...others],
     storePort: site.ports.rqliteHttp,
-    isStoreClosed: () => isIsland(standingFile(node)),
+    isStoreClosed: () => isIsolated(siteRoleFile(node)),
   });
   const given = { telephony, routing };
   const { documents, past } = store;
-  const books = await openBooks({
+  const books = await openConfig({
     given,
     site,
     folder,
@@ -252,7 +260,11 @@ async function openDurable(
   return { store, books };
 }
 
-/** @param close what has to be written before anything stops: the next process is not to go on with what the end of this one breaks */
+/**
+ * Stops the process on SIGTERM.
+ * @param close Flushes state before anything is stopped, so that the next process does not resume from state that the
+ *   shutdown has damaged.
+ */
 function stopOnSignal(parts: readonly ({ stop(): void } | undefined)[], close: () => Promise<unknown>): void {
   process.once('SIGTERM', () => {
     const closed = close();
@@ -262,7 +274,7 @@ function stopOnSignal(parts: readonly ({ stop(): void } | undefined)[], close: (
 }
 
 async function main(): Promise<void> {
-  const documents = await readApplianceDocuments(process.argv.slice(2));
+  const documents = await readApplianceConfigs(process.argv.slice(2));
   const { site, node, own } = documents;
   const [clock, rng] = [new SteadyClock(new RealClock()), systemRng()];
   const log = openLog({ name: 'calls', node: own.id, level: node.logLevel });
@@ -277,21 +289,21 @@ async function main(): Promise<void> {
   }));
   const { store, books } = await openDurable(documents, { clock, rng, log }, (...now) => {
     control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
-    control.seats.setPeople(now[1]);
+    control.seats.setStaff(now[1]);
   });
   const [telephony, { document: routing }] = [books.telephony, books.routing.status()];
-  const records = new CallRecords({
+  const records = new CdrWriter({
     records: store.records,
     nextId,
     generation: () => generation.current,
-    callTakerOf: (seatId) => control.seats.callTakerOf(seatId),
+    agentOf: (seatId) => control.seats.agentOf(seatId),
   });
-  const facts = new RedisLiveFacts({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
+  const facts = new RedisLiveRecords({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
   const copies = openPartnerRecords(site, own.id, { access, clock, log });
   const media = mediaOf(documents, { clock, log }, copies, () => control);
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
-  const recordings = await RecordedPrompts.start({ files: panelFiles(node), clock, log });
+  const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
   const control: CallControl = new CallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
@@ -311,14 +323,14 @@ async function main(): Promise<void> {
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...documents, telephony }, recordings),
     credentialsOf: (id) => secrets.get(id),
-    onCopies: (told) => void reconciler.onPartner(told),
-    ...standingOf(standingFile(node)),
+    onCopies: (listeners) => void reconciler.onPartner(listeners),
+    ...siteRoleChecks(siteRoleFile(node)),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
   await media.start();
   startCalls(control, clock);
   await Promise.all([facts.open(), generation.open()]);
-  const { past, adopted } = await takeUpPast({
+  const { past, adopted } = await recoverAfterRestart({
     node: own.id,
     facts,
     control,
@@ -328,14 +340,14 @@ async function main(): Promise<void> {
     log,
     holdings: () => generation.read(),
   });
-  const counters = openCounters({ site, node: own.id, access, control, media, partner: copies, clock, log });
+  const counters = openSrtpSync({ site, node: own.id, access, control, media, partner: copies, clock, log });
   const takeover = new Takeover({
     node: own.id,
     control,
     signalling,
     media,
     facts,
-    partnerFacts: partner?.facts,
+    partnerRecords: partner?.facts,
     before: adopted,
     engine: openEnginePort(sipEngineFiles(node).adminSocket, clock),
     clock,
@@ -358,14 +370,14 @@ async function main(): Promise<void> {
     log,
   });
   const selfTest = openSelfTest({ node: own.id, control, reconciler, media, facts, clock, rng, log });
-  // Whose an address is now counts for the calls of before: they have to be known.
+  // The previous process's calls must be loaded before changes of address ownership are applied to them.
   void Promise.all([past, takeover.restore()]).then(() => {
     generation.start();
   });
   for (const part of [books, reconciler, counters, selfTest]) void part.start();
   void closeLeftOver({ past, adopted, control, takeover, facts, records: store.records, clock });
 
-  const { admin, engine, notify } = await answerOrders(node, {
+  const { admin, engine, notify } = await serveAdminSocket(node, {
     control,
     media,
     store,

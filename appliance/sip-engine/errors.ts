@@ -1,4 +1,4 @@
-/** Operating errors of the SIP engine: what its configuration, its sockets and its certificates can meet. */
+/** Error catalogue of the SIP engine: configuration, admin commands, sockets, certificates and keys. */
 import { defineErrors } from '../../cluster/base/errors.js';
 
 export const sipErrors = defineErrors({

@@ -1,8 +1,8 @@
 /**
- * The SIP engine as a process: `npm run sip-engine -- --help`.
+ * Entry point of the SIP engine process: `npm run sip-engine -- --help`.
  *
- * SIGTERM drains: no new calls, those that exist go on; a second one, or DRAIN_MS_MAX, ends it. SIGINT ends it at
- * once. SIGHUP reads the certificate of the SIP side and the users again.
+ * SIGTERM drains: new calls are rejected and existing calls continue, until a second SIGTERM or `DRAIN_TIMEOUT_MS`. SIGINT
+ * exits immediately. SIGHUP reloads the SIP certificate and the digest users.
  */
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
@@ -12,13 +12,13 @@ import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
 import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
-import { RedisOwnershipFacts } from '../../cluster/live-state/redis-ownership-records.js';
+import { RedisOwnershipRecords } from '../../cluster/live-state/redis-ownership-records.js';
 import type { ContinuityConfig, EngineConfig } from './config/engine-config.js';
 import { ENGINE_HELP, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
 import { RunningEngine, type EngineParts } from './running-engine.js';
 
-/** An hour: the longest call that anybody should have to wait for. */
-const DRAIN_MS_MAX = 3_600_000;
+/** One hour: the longest that a drain waits for calls to end. */
+const DRAIN_TIMEOUT_MS = 3_600_000;
 
 function accessOf({ passwordFile, tls }: ContinuityConfig) {
   const password = passwordFile === undefined ? {} : { password: readFileSync(passwordFile, 'utf8').trim() };
@@ -40,7 +40,7 @@ async function openContinuity(
   return continuity;
 }
 
-/** @returns what finds out which service addresses the partner has taken; undefined: there is no partner */
+/** @returns A function that finds the service addresses the partner has taken, or undefined if there is no partner. */
 async function openOwnership(
   { continuity, serviceAddresses }: EngineConfig,
   clock: Clock,
@@ -48,7 +48,7 @@ async function openOwnership(
 ): Promise<EngineParts['findLost']> {
   if (continuity === undefined) return undefined;
   const { own, partner } = continuity;
-  const facts = new RedisOwnershipFacts({ own, partner, access: accessOf(continuity), clock, log });
+  const facts = new RedisOwnershipRecords({ own, partner, access: accessOf(continuity), clock, log });
   await facts.open();
   return async () => {
     const taken = await facts.findTaken();
@@ -94,7 +94,7 @@ async function main(): Promise<void> {
   const drain = async (): Promise<void> => {
     log.info('no new calls, waiting for those that exist');
     notify.status('takes no new calls and waits for those that exist');
-    const untilMs = clock.monotonicMs() + DRAIN_MS_MAX;
+    const untilMs = clock.monotonicMs() + DRAIN_TIMEOUT_MS;
     await running.engine.drain(() => clock.monotonicMs() >= untilMs);
     await end();
   };
@@ -103,7 +103,7 @@ async function main(): Promise<void> {
     void drain();
   });
   process.once('SIGINT', () => void end());
-  const readAgain = (what: string, read: () => void): void => {
+  const reload = (what: string, read: () => void): void => {
     try {
       read();
       log.info({ what }, 'read again');
@@ -112,14 +112,14 @@ async function main(): Promise<void> {
     }
   };
   process.on('SIGHUP', () => {
-    // One that is wrong keeps the other from nothing.
+    // Reload each separately, so that one invalid file does not block the other.
     if (config.tls !== undefined) {
-      readAgain('certificate', () => {
+      reload('certificate', () => {
         running.reloadTls();
       });
     }
     if (config.digest !== undefined) {
-      readAgain('users', () => {
+      reload('users', () => {
         running.reloadUsers();
       });
     }

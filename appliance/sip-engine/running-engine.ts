@@ -1,6 +1,6 @@
 /**
- * One engine with everything it needs: sockets, control port, metrics, admin socket. Opened in the order that
- * applications rely on: SIP before control, so that the first one gets the complete list of addresses.
+ * Assembles a complete engine: SIP sockets, control port, metrics and admin socket. SIP is opened before the control
+ * port, so that the first application receives the complete list of addresses.
  */
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
@@ -8,7 +8,7 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { serveRpc, type RpcServer } from '../../cluster/base/local-rpc.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { Rng } from '../../cluster/base/rng.js';
-import { placeListens } from './config/address-labels.js';
+import { resolveListens } from './config/address-labels.js';
 import type { EngineConfig } from './config/engine-config.js';
 import { readKeyFile } from './config/read-key-file.js';
 import type { ContinuityPort } from './continuity/continuity-port.js';
@@ -24,21 +24,21 @@ import { sipErrors } from './errors.js';
 import { EngineMetrics } from './observability/engine-metrics.js';
 import { LadderTrace } from './observability/ladder-trace.js';
 import { LoopLag } from './observability/loop-lag.js';
-import { MessageWatch } from './observability/message-monitor.js';
+import { MessageMonitor } from './observability/message-monitor.js';
 import { MetricsServer } from './observability/metrics-server.js';
 import { DnsResolver } from './resolve/dns-resolver.js';
 import { nodeDns } from './resolve/node-dns.js';
 import { InterfaceGate } from './transport/default-gate.js';
-import { StandstillGate, type StandstillGateOptions } from './transport/stall-gate.js';
+import { StallGate, type StallGateOptions } from './transport/stall-gate.js';
 import type { SipFlow } from './transport/sip-flow.js';
 import { TransportLayer } from './transport/transport-layer.js';
 import type { AddressGate, TlsMaterial } from './transport/transport-port.js';
 
-/** drachtio-srf pings from v0.8.2 on and compares nothing else. */
+/** Version reported to applications. drachtio-srf only checks for v0.8.2 or later, to enable pings. */
 const COMPATIBLE_VERSION = 'v0.9.10';
 const BINDINGS_MAX = 20_000;
-/** A healthy live state has answered long before. */
-const RESUME_MS_MAX = 1000;
+/** How long start-up waits for calls to be restored. A healthy live-state store responds much sooner. */
+const RESUME_TIMEOUT_MS = 1000;
 
 export interface EngineParts {
   readonly config: EngineConfig;
@@ -46,8 +46,8 @@ export interface EngineParts {
   readonly rng: Rng;
   readonly log: Log;
   readonly continuity?: ContinuityPort & ContinuityStatus;
-  /** Service addresses that the partner has taken; absent: there is no partner. */
-  readonly findLost?: StandstillGateOptions['findLost'];
+  /** Finds the service addresses that the partner has taken. Absent if there is no partner. */
+  readonly findLost?: StallGateOptions['findLost'];
 }
 
 function readTlsFile(file: string): Buffer {
@@ -58,7 +58,10 @@ function readTlsFile(file: string): Buffer {
   }
 }
 
-/** @throws SIP_BAD_CERTIFICATE when a file cannot be read */
+/**
+ * Reads the SIP TLS files.
+ * @throws SIP_BAD_CERTIFICATE if a file cannot be read.
+ */
 export function readTlsMaterial({ tls }: Pick<EngineConfig, 'tls'>): TlsMaterial | undefined {
   if (tls === undefined) return undefined;
   return {
@@ -96,7 +99,7 @@ function settingsOf(config: EngineConfig): EngineSettings {
 
 function openGate({ clock, findLost }: EngineParts): AddressGate {
   const gate = new InterfaceGate({ clock });
-  return findLost === undefined ? gate : new StandstillGate({ gate, findLost, clock });
+  return findLost === undefined ? gate : new StallGate({ gate, findLost, clock });
 }
 
 export class RunningEngine {
@@ -107,18 +110,21 @@ export class RunningEngine {
   readonly #metricsServer: MetricsServer;
   readonly #trace: LadderTrace;
   readonly #lag: LoopLag;
-  readonly #watch: MessageWatch;
+  readonly #monitor: MessageMonitor;
   readonly #identities: LocalIdentities;
   readonly #gate: AddressGate;
   readonly #digest: DigestGate | undefined;
   #controls: readonly string[] = [];
   #admin: RpcServer | undefined;
 
-  /** @throws an OperatingError that names what could not be opened; nothing is left open then */
+  /**
+   * Opens all sockets and starts the engine.
+   * @throws An `OperatingError` naming what could not be opened. Nothing is left open in that case.
+   */
   static async open(parts: EngineParts): Promise<RunningEngine> {
     const { config, clock, rng, log } = parts;
-    const places = placeListens(config.listen, config.serviceAddresses, machineAddresses());
-    // Messages cannot come before `open` has returned to the event loop, when all of it is there.
+    const resolvedListens = resolveListens(config.listen, config.serviceAddresses, machineAddresses());
+    // No message can arrive until `open` yields to the event loop, by which time everything is constructed.
     const late: { running?: RunningEngine } = {};
     const gate = openGate(parts);
     const { limits } = config;
@@ -129,7 +135,7 @@ export class RunningEngine {
       rng,
       log,
       gate,
-      listens: places,
+      listens: resolvedListens,
       ...(tls === undefined ? {} : { tls }),
       limits: {
         connectionsMax: limits.connectionsMax,
@@ -146,7 +152,10 @@ export class RunningEngine {
       },
     });
     const opened = await transport.open();
-    const listens = places.map((place, index) => ({ ...place, port: opened[index]?.port ?? place.port }));
+    const listens = resolvedListens.map((resolved, index) => ({
+      ...resolved,
+      port: opened[index]?.port ?? resolved.port,
+    }));
     const identities = new LocalIdentities(listens, (address) => gate.isOwned(address));
     const running = new RunningEngine(parts, transport, gate, identities);
     late.running = running;
@@ -177,10 +186,10 @@ export class RunningEngine {
       clock,
       onLook: (lagMs) => {
         metrics.observeLoopLag(lagMs);
-        this.engine.lookForAddresses();
+        this.engine.pollAddresses();
       },
     });
-    this.#watch = new MessageWatch(metrics, this.#trace);
+    this.#monitor = new MessageMonitor(metrics, this.#trace);
     this.#control = this.#makeControl();
     const requests = openRequestGate({
       clock,
@@ -206,7 +215,7 @@ export class RunningEngine {
       transactionsMax: config.limits.transactionsMax,
       bindingsMax: BINDINGS_MAX,
       cdrs: config.cdrs,
-      wire: this.#watch.around(transport),
+      wire: this.#monitor.around(transport),
       flows: transport,
       resolver: uriTargets(new DnsResolver({ clock, rng, dns: nodeDns() })),
       preferredFrom: (protocol) => identities.findAddress(protocol, (address) => gate.isOwned(address)),
@@ -235,38 +244,45 @@ export class RunningEngine {
     });
   }
 
-  /** `udp/10.77.0.11:5060` */
+  /** SIP endpoints, such as `udp/10.77.0.11:5060`. */
   get sipHostPorts(): readonly string[] {
     return this.#identities.internalHostPorts;
   }
 
-  /** `tcp/127.0.0.1:9022` */
+  /** Control endpoints, such as `tcp/127.0.0.1:9022`. */
   get controlHostPorts(): readonly string[] {
     return this.#controls;
   }
 
-  /** A message from the network. */
+  /** Processes a message from the network. */
   receive(bytes: Buffer, flow: SipFlow, problem: string | undefined): void {
-    this.#watch.onReceived(bytes, flow);
+    this.#monitor.onReceived(bytes, flow);
     this.engine.receive(bytes, flow, problem);
   }
 
-  /** Connections stay. @throws SIP_BAD_CERTIFICATE; the old certificate is still used */
+  /**
+   * Reloads the SIP certificate. Existing connections stay open.
+   * @throws SIP_BAD_CERTIFICATE, in which case the old certificate stays in use.
+   */
   reloadTls(): void {
     const material = readTlsMaterial(this.#parts.config);
     if (material !== undefined) this.#transport.replaceTls(material);
   }
 
-  /** @throws SIP_BAD_CREDENTIALS; the old users still count */
+  /**
+   * Reloads the digest users.
+   * @throws SIP_BAD_CREDENTIALS, in which case the old users remain in use.
+   */
   reloadUsers(): void {
     this.#digest?.reload();
   }
 
-  /** Its calls go on in the next process. */
+  /** Shuts down. Calls continue in the next process. */
   async close(): Promise<void> {
     this.#lag.stop();
     this.#gate.stop?.();
-    // Before the applications go: for one that is gone, phones stop ringing and callers are refused.
+    // Close the engine first. If applications disconnected before it, their ringing calls would be cancelled and
+    // rejected.
     this.engine.close();
     await Promise.all([
       this.#transport.close(),
@@ -276,13 +292,15 @@ export class RunningEngine {
     ]);
   }
 
-  /** The process before this one may have died in the middle of calls. New ones do not wait for a live state that is away. */
+  /**
+   * Restores the calls of a previous process that crashed. New calls do not wait for an unavailable live-state store.
+   */
   async #resume(isOwned: (address: string) => boolean): Promise<void> {
     const { config, continuity, clock } = this.#parts;
     if (continuity === undefined) return;
     const held = config.serviceAddresses.filter(({ address }) => isOwned(address));
     const resumed = Promise.all(held.map(({ id }) => this.#resumeAt(id)));
-    await Promise.race([resumed, clock.sleep(RESUME_MS_MAX)]);
+    await Promise.race([resumed, clock.sleep(RESUME_TIMEOUT_MS)]);
   }
 
   async #resumeAt(addressId: string): Promise<void> {
@@ -308,7 +326,7 @@ export class RunningEngine {
         lag: this.#lag,
         findAddress: (addressId) => config.serviceAddresses.find(({ id }) => id === addressId)?.address,
       });
-      // Whoever may look into its folder may order a takeover: call control.
+      // Any process with access to the socket's directory, in practice call control, can command a takeover.
       this.#admin = await serveRpc(config.admin, methods, 0o660);
     }
     if (config.metrics !== undefined)

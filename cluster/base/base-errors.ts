@@ -1,4 +1,4 @@
-/** Operating errors of cluster/base. */
+/** Error catalogue for cluster/base. */
 import { defineErrors } from './errors.js';
 
 export const baseErrors = defineErrors({

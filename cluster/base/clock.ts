@@ -1,31 +1,34 @@
 /**
- * Time, injected. Timers run on the monotonic clock, so that a wall clock that steps (NTP, a leap second, a wrong
- * BIOS battery) moves no deadline; the wall clock is only for what people read.
+ * Injectable time source. Timers run on the monotonic clock, so a step of the wall clock (NTP, a leap second, a dead
+ * BIOS battery) moves no deadline. The wall clock is only for human-readable times.
  *
- * An exception out of a timer's action is never swallowed: on the real clock it ends the process like any other
- * programmer's error, on the fake one it comes out of `advance`.
+ * An exception thrown by a timer's action is never swallowed. On the real clock it ends the process like any other
+ * programming error; on the fake clock `advance` rethrows it.
  */
 
 export interface Timer {
-  /** Idempotent; a timer that has fired is cancelled without effect. */
+  /** Cancels the timer. Idempotent, and has no effect once the timer has fired. */
   cancel(): void;
 }
 
 export interface Clock {
-  /** Milliseconds since an arbitrary point, with fractions; never goes back. */
+  /** Fractional milliseconds since an arbitrary origin. Never decreases. */
   monotonicMs(): number;
   /** Milliseconds since 1970-01-01T00:00:00Z; may step in both directions. */
   wallMs(): number;
   /**
-   * Calls `action` once, never before `delayMs` have passed (negative counts as 0, Infinity as never).
-   * @throws RangeError when the delay is not a number
+   * Calls `action` once, no earlier than `delayMs` from now. A negative delay counts as 0, and Infinity as never.
+   * @throws RangeError if the delay is NaN.
    */
   schedule(delayMs: number, action: () => void): Timer;
-  /** Resolves after `delayMs`. @throws the signal's reason when it is aborted before */
+  /**
+   * Resolves after `delayMs`.
+   * @throws The signal's reason if it is aborted first.
+   */
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** The longest delay setTimeout knows (24.8 days); anything above fires at once. */
+/** The longest delay that setTimeout supports (24.8 days). A longer one fires immediately. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
 function dueAfter(nowMs: number, delayMs: number): number {
@@ -33,8 +36,8 @@ function dueAfter(nowMs: number, delayMs: number): number {
   return nowMs + Math.max(0, delayMs);
 }
 
-/** Timers of at least this length may be a millisecond late: they need not be set twice then. */
-const PATIENT_MS_MIN = 10;
+/** Timers of at least this length get 1 ms of slack, so that they do not fire early and need rearming. */
+const SLACK_THRESHOLD_MS = 10;
 
 function abortReason(signal: AbortSignal): Error {
   return signal.reason instanceof Error ? signal.reason : new Error('aborted', { cause: signal.reason });
@@ -59,7 +62,7 @@ function sleepOn(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<v
 }
 
 export class RealClock implements Clock {
-  /** CLOCK_MONOTONIC, which NTP slews but nobody sets. */
+  /** CLOCK_MONOTONIC, which NTP may slew but never steps. */
   monotonicMs(): number {
     return performance.now();
   }
@@ -72,17 +75,18 @@ export class RealClock implements Clock {
     const dueMs = dueAfter(this.monotonicMs(), delayMs);
     let handle: NodeJS.Timeout;
     let ready: NodeJS.Immediate | undefined;
-    // Node keeps one list of timers for each length, and counts from a moment up to a millisecond ago. Lengths with fractions gave
-    // each timer a list of its own, and let each fire twice: measured, that was two thirds of what timers cost.
-    const patienceMs = delayMs >= PATIENT_MS_MIN ? 1 : 0;
+    // Node keeps one timer list per duration and counts from a cached time that is up to 1 ms old. Fractional durations
+    // gave each timer its own list and made each fire twice, which was measured as two thirds of the cost of timers.
+    const slackMs = delayMs >= SLACK_THRESHOLD_MS ? 1 : 0;
     const arm = (): void => {
-      const restMs = Math.ceil(dueMs - this.monotonicMs()) + patienceMs;
+      const restMs = Math.ceil(dueMs - this.monotonicMs()) + slackMs;
       handle = setTimeout(fire, Math.min(restMs, DELAY_MS_MAX));
     };
-    // One that was short may be early by a fraction of a millisecond.
+    // A short timer may fire a fraction of a millisecond early.
     const fire = (): void => {
       if (this.monotonicMs() < dueMs) arm();
-      // After a long turn Node runs timers before it reads: an answer that came in time would be taken for none.
+      // After a long event loop turn, Node runs timers before it reads sockets. Defer the action so that a reply that
+      // arrived in time is not treated as a timeout.
       else ready = setImmediate(action);
     };
     arm();
@@ -104,12 +108,12 @@ interface FakeTimer {
   readonly action: () => void;
 }
 
-/** Virtual time for tests and simulations: nothing happens until `advance`. */
+/** Virtual clock for tests and simulations. Time passes only in `advance`. */
 export class FakeClock implements Clock {
   #monotonicMs: number;
   #wallOffsetMs: number;
   #isAdvancing = false;
-  /** By due time, equal ones in the order they were scheduled. */
+  /** Sorted by due time, then by scheduling order. */
   readonly #timers: FakeTimer[] = [];
 
   constructor(options: { readonly monotonicMs?: number; readonly wallMs?: number } = {}) {
@@ -131,7 +135,7 @@ export class FakeClock implements Clock {
 
   schedule(delayMs: number, action: () => void): Timer {
     const timer: FakeTimer = { dueMs: dueAfter(this.#monotonicMs, delayMs), action };
-    this.#timers.splice(this.#placeAfter(timer.dueMs), 0, timer);
+    this.#timers.splice(this.#insertionIndex(timer.dueMs), 0, timer);
     return {
       cancel: () => {
         const index = this.#timers.indexOf(timer);
@@ -144,16 +148,18 @@ export class FakeClock implements Clock {
     return sleepOn(this, delayMs, signal);
   }
 
-  /** Moves only the wall clock, as an administrator or NTP does. */
+  /** Steps only the wall clock, as an administrator or NTP would. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
   }
 
   /**
-   * Moves time on by `byMs` and fires what falls due, in order of time, then of scheduling. Promise continuations
-   * run before the first timer and after each, so that timers they set within the span fire too.
-   * @throws what an action throws; time then stands where that timer was due, and later timers are still pending
-   * @throws RangeError for a negative span; Error while another `advance` runs (two would mix up the order)
+   * Advances time by `byMs` and fires the timers that fall due, ordered by due time and then by scheduling order.
+   * Promise continuations run before the first timer and after each one, so timers that they schedule within the span
+   * fire too.
+   * @throws Any error thrown by an action. Time then stops at that timer's due time, and later timers stay pending.
+   * @throws RangeError if the span is negative.
+   * @throws Error if another `advance` is running, because two would mix up the timer order.
    */
   async advance(byMs: number): Promise<void> {
     if (!(byMs >= 0)) throw new RangeError(`time cannot advance by ${String(byMs)} ms`);
@@ -177,8 +183,8 @@ export class FakeClock implements Clock {
     this.#monotonicMs = endMs;
   }
 
-  /** Where a timer due at `dueMs` belongs: behind every other that is due no later. */
-  #placeAfter(dueMs: number): number {
+  /** Returns the insertion index for a timer due at `dueMs`: after every timer that is due no later. */
+  #insertionIndex(dueMs: number): number {
     let low = 0;
     let high = this.#timers.length;
     while (low < high) {
@@ -191,7 +197,7 @@ export class FakeClock implements Clock {
   }
 }
 
-/** Lets every promise continuation that is ready run, also those that become ready meanwhile. */
+/** Runs all pending promise continuations, including those that become ready meanwhile. */
 function settle(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);

@@ -1,15 +1,14 @@
 /**
- * Operating errors: things that happen in a healthy program (a disk fills, a partner is away, a person mistypes).
- * Each has a stable code, a sentence, and the next action of whoever has to deal with it. Anything else that is
- * thrown is a programmer's error.
+ * Operational errors: failures that a correct program can meet, such as a full disk, an unavailable partner or mistyped
+ * input. Each has a stable code, a message and the operator's next action. Any other exception is a programming error.
  */
 
 export interface OperatingErrorFields {
   readonly code: string;
   readonly message: string;
-  /** What the operator does next, as a sentence. */
+  /** The operator's next action, as a sentence. */
   readonly action: string;
-  /** True when the same request may succeed later without anybody doing anything. */
+  /** True if the same request may succeed later without intervention. */
   readonly retryable: boolean;
   readonly details?: ErrorDetails;
 }
@@ -23,7 +22,7 @@ export class OperatingError extends Error {
   readonly retryable: boolean;
   readonly details: ErrorDetails;
 
-  /** @param cause what was caught; kept as `cause` unless undefined */
+  /** @param cause The caught error. Stored as `cause` unless it is undefined. */
   constructor(fields: OperatingErrorFields, cause?: unknown) {
     super(fields.message, cause === undefined ? undefined : { cause });
     this.code = fields.code;
@@ -37,10 +36,10 @@ export function isOperatingError(value: unknown, code?: string): value is Operat
   return value instanceof OperatingError && (code === undefined || value.code === code);
 }
 
-/** Ends a chain that somebody made endless; no honest one is longer. */
+/** Bounds an endless cause chain. No real chain is this long. */
 const CHAIN_LENGTH_MAX = 20;
 
-/** The error and its causes, outermost first. A cause met before (a ring) ends the list. */
+/** Returns the error and its causes, outermost first. A cycle ends the list. */
 export function errorChain(error: unknown): readonly unknown[] {
   const chain: unknown[] = [];
   let current = error;
@@ -53,18 +52,19 @@ export function errorChain(error: unknown): readonly unknown[] {
 
 function describeOne(error: unknown): string {
   if (error instanceof Error && error.message !== '') return error.message;
-  // Node's connect() to a name with several addresses fails with an empty message over one error per address.
+  // When connect() fails for a name with several addresses, Node throws an AggregateError with an empty message and one
+  // error per address.
   if (error instanceof AggregateError && error.errors.length > 0)
     return error.errors.map(describeOne).join('; ');
   if (error instanceof Error)
     return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
-  // Only the kind of a thrown object is told: its content may be a patient's, and a sentence cannot be redacted.
+  // Report only the type of a thrown object: it may contain patient data, and message text cannot be redacted.
   return typeof error === 'object' && error !== null ? 'an object that is not an error' : String(error);
 }
 
 /**
- * Message and causes in one line, outermost first: "cannot x: cannot y: connection refused". A cause that the text in
- * front of it ends with already is not said again. Never throws.
+ * Formats an error and its causes as one line, outermost first: "cannot x: cannot y: connection refused". A cause is
+ * omitted if the preceding text already ends with it. Never throws.
  */
 export function describeErrorChain(error: unknown): string {
   const [first = '', ...causes] = errorChain(error).map(describeOne);
@@ -72,14 +72,16 @@ export function describeErrorChain(error: unknown): string {
 }
 
 export interface ErrorDefinition {
-  /** `{name}` is replaced by details.name; never name a field of log.ts's REDACTED_FIELDS here. */
+  /**
+   * Template in which `{name}` is replaced by `details.name`. Never use a field from `REDACTED_FIELDS` (log.ts) here.
+   */
   readonly message: string;
-  /** May hold `{name}` as well. */
+  /** May also contain `{name}` placeholders. */
   readonly action: string;
   readonly retryable: boolean;
 }
 
-/** @throws TypeError when a text names a detail that is not given */
+/** @throws TypeError if a template refers to a detail that was not supplied. */
 export type ErrorFactory = (details?: ErrorDetails, cause?: unknown) => OperatingError;
 
 function detailText(value: unknown): string {
@@ -94,8 +96,9 @@ function fill(template: string, details: ErrorDetails, code: string): string {
 }
 
 /**
- * One catalogue per top-level folder. Each code becomes a function that makes the error:
- * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code has a row in docs/errors.md (test/unit/tidy.test.ts).
+ * Defines an error catalogue; each top-level folder has one. Each code becomes a factory function:
+ * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code must have a row in docs/errors.md (checked by
+ * test/unit/tidy.test.ts).
  */
 export function defineErrors<Code extends string>(
   catalogue: Readonly<Record<Code, ErrorDefinition>>,

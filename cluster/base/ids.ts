@@ -1,21 +1,21 @@
 /**
- * Ids that two nodes can make at the same moment without asking each other, and that sort by time as text
- * (by code unit, as JavaScript, SQLite and Redis compare). 29 characters of 0-9, a-z and `-`:
+ * Unique IDs that nodes generate concurrently without coordination, and that sort chronologically as text (by code
+ * unit, as JavaScript, SQLite and Redis compare). An ID has 29 characters from 0-9, a-z and `-`:
  *
  *     01hf7yat00  a-------  000  6b1y8jr3
  *     time        node      n    random
  *
- * - time, 10 characters: 48 bits of the wall clock's ms (until the year 10889), in a field of 50. It never goes back
- *   within a process: when the wall clock does, the last time is used on and the counter tells the ids apart. After
- *   a clock that ran far ahead and was put right, ids keep the advanced time until the process is started again;
- *   so the time in an id is for sorting, never for a legal record.
- * - node, 8 characters: the node's name padded with `-`, so that two nodes can never meet. `-` sorts before all else.
- * - n, 3 characters: counter within one ms (32,768); when it is used up the time moves on by one ms.
- * - random, 8 characters: 40 bits, which keep apart the processes of one node, and a process from the one before it
- *   when the wall clock stepped back in between.
+ * - time, 10 characters: 48 bits of wall-clock milliseconds (enough until the year 10889) in a 50-bit field. It never
+ *   decreases within a process: if the wall clock steps back, the last time is reused and the counter distinguishes the
+ *   IDs. If the clock ran far ahead and was corrected, IDs keep the advanced time until the process restarts. Use the
+ *   time in an ID for sorting only, never for a legal record.
+ * - node, 8 characters: the node name padded with `-`, so that IDs from two nodes never collide. `-` sorts first.
+ * - n, 3 characters: a counter within one millisecond (32,768 values). On overflow the time advances by 1 ms.
+ * - random, 8 characters: 40 bits that separate the processes of one node, and a process from its predecessor if the
+ *   wall clock stepped back in between.
  *
- * time, n and random are written in Crockford's base 32 in lower case (no i, l, o, u), whose order in ASCII is its
- * order in value, most significant first.
+ * time, n and random use lower-case Crockford base 32 (no i, l, o, u), most significant digit first. Its ASCII order
+ * equals its numeric order.
  */
 import type { Clock } from './clock.js';
 import type { Rng } from './rng.js';
@@ -32,7 +32,7 @@ const COUNTER_MAX = 32 ** COUNTER_LENGTH - 1;
 const RANDOM_BYTES = 5;
 
 export const NODE_NAME_PATTERN = /^[a-z0-9]{1,8}$/;
-/** With the length fixed as well, the middle part is the node's. */
+/** Because the total length is checked too, the middle part is exactly the node field. */
 const ID_PATTERN = /^[0-9a-hjkmnp-tv-z]{10}[a-z0-9]+-*[0-9a-hjkmnp-tv-z]{11}$/;
 
 function encode(value: number, length: number): string {
@@ -46,10 +46,11 @@ function encode(value: number, length: number): string {
 }
 
 /**
- * One source per process and node name. No bound: neither a clock that stands still nor one at its end stops it.
- * @param options.node the node's name: 1 to 8 characters of a-z and 0-9
- * @param options.rng the system's; a seeded one only in tests
- * @throws RangeError for another name
+ * Creates an ID generator. Use one per process and node name. It never runs out, even if the clock is frozen or at its
+ * maximum.
+ * @param options.node The node name: 1 to 8 characters from a-z and 0-9.
+ * @param options.rng The system generator; a seeded one only in tests.
+ * @throws RangeError if the node name is invalid.
  */
 export function createIdSource(options: {
   readonly node: string;
@@ -77,7 +78,10 @@ export function createIdSource(options: {
   };
 }
 
-/** @returns the wall time in ms at which the id was made. @throws RangeError when it is none of ours */
+/**
+ * Returns the wall time in milliseconds at which the ID was generated.
+ * @throws RangeError if the ID is malformed.
+ */
 export function idTimeMs(id: string): number {
   if (id.length !== ID_LENGTH || !ID_PATTERN.test(id)) throw new RangeError('not an id of ours');
   return Array.from(id.slice(0, TIME_LENGTH)).reduce(

@@ -1,16 +1,16 @@
 /**
- * Requests and answers as JSON lines over a Unix socket: how people's commands reach a process on the same
- * machine (node service, laboratory). The socket file's mode is the access control; nothing here listens on
- * a network.
+ * Local RPC: requests and responses as JSON lines over a Unix socket. Operator commands use it to reach a process on
+ * the same machine (the node service, the lab). The mode of the socket file is the access control; nothing here listens
+ * on a network.
  *
  *     -> {"id":1,"method":"status","params":{}}
  *     <- {"id":1,"result":{...}}          or  {"id":1,"error":{"code","message","action","retryable"}}
  *
- * An error about a document has its `problems` besides, each with path, problem and fix, so that a form can say them at
- * its fields. Other details of an error stay in the process.
+ * A config validation error also carries `problems`, each with a path, a problem and a fix, so that a form can show
+ * them next to its fields. Other error details stay in the process.
  *
- * A line that is not a request is answered with an error and the connection goes on; a line over
- * REQUEST_BYTES_MAX closes that connection only. Every call has a deadline.
+ * A malformed line gets an error response and the connection stays open. A line longer than `REQUEST_BYTES_MAX` closes
+ * only that connection. Every call has a deadline.
  */
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import { chmod, rm } from 'node:fs/promises';
@@ -105,9 +105,9 @@ export interface RpcServer {
 }
 
 /**
- * Serves `methods` on a Unix socket. A socket file left by a process that was killed is replaced.
- * @param mode file mode of the socket, by default only the owner may connect
- * @throws the system's error when the folder does not exist or is not writable
+ * Serves `methods` on a Unix socket, replacing any stale socket file left by a killed process.
+ * @param mode File mode of the socket. By default only the owner may connect.
+ * @throws The system error if the directory does not exist or is not writable.
  */
 export async function serveRpc(path: string, methods: RpcMethods, mode = 0o600): Promise<RpcServer> {
   await rm(path, { force: true });
@@ -157,8 +157,8 @@ function readAnswer(line: string): unknown {
 }
 
 /**
- * One request over a connection of its own.
- * @throws the other side's OperatingError, or RPC_UNREACHABLE / RPC_NO_ANSWER of this side
+ * Sends one request over a new connection.
+ * @throws The server's `OperatingError`, or RPC_UNREACHABLE or RPC_NO_ANSWER from this side.
  */
 export function callRpc(call: RpcCall): Promise<unknown> {
   const { path, method } = call;

@@ -1,8 +1,8 @@
 /**
- * Logs: JSON lines on standard output, a fixed lower-case message plus fields. Patients and secrets never appear:
- * fields with the names below are replaced wherever they stand within the first three levels, and at any level of
- * an error's details. Nothing can redact a sentence: put no such value into a message, neither of a line nor of an
- * error. Values for `%s` in a message are dropped for the same reason.
+ * Logging: JSON lines on standard output, each with a fixed lower-case message and fields. Patient data and secrets
+ * must never appear. Fields with the names below are redacted within the first three levels, and at any level of an
+ * error's details. Message text cannot be redacted, so never put such a value into a log or error message. Values for
+ * `%s` placeholders are dropped for the same reason.
  */
 import { pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino';
 import { describeErrorChain, errorChain, OperatingError } from './errors.js';
@@ -10,7 +10,7 @@ import { describeErrorChain, errorChain, OperatingError } from './errors.js';
 export type Log = Logger;
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
-/** Names of fields that hold a secret or tell who a patient is. */
+/** Names of fields that hold a secret or identify a patient. */
 export const REDACTED_FIELDS = [
   'password',
   'passphrase',
@@ -41,10 +41,10 @@ export const REDACTED_PATHS: readonly string[] = REDACTED_FIELDS.flatMap((field)
 
 const CENSOR = '[redacted]';
 const REDACTED_NAMES: ReadonlySet<string> = new Set(REDACTED_FIELDS);
-/** Also ends a value that contains itself. */
+/** Also stops the recursion on a circular value. */
 const DETAILS_DEPTH_MAX = 5;
 
-/** A copy fit for the log: what an error carries nests deeper than pino's paths reach. */
+/** Returns a redacted copy of an error's details, which may nest deeper than pino's redaction paths reach. */
 function redactDetails(value: unknown, depth = 0): unknown {
   if (value instanceof Error) return describeErrorChain(value);
   if (typeof value !== 'object' || value === null || value instanceof Date) return value;
@@ -60,8 +60,8 @@ function redactDetails(value: unknown, depth = 0): unknown {
 }
 
 /**
- * Only known properties are taken: HTTP clients hang the whole request, with its authorization, on their errors.
- * A code of the system (ECONNREFUSED) is kept like one of ours.
+ * Serialises only known properties, because HTTP clients attach the whole request, including its authorization header,
+ * to their errors. System error codes such as ECONNREFUSED are kept like catalogue codes.
  */
 function serialiseOne(error: unknown): Record<string, unknown> {
   if (!(error instanceof Error)) return { message: describeErrorChain(error) };
@@ -73,23 +73,28 @@ function serialiseOne(error: unknown): Record<string, unknown> {
   return { type, ...('code' in error ? { code: error.code } : {}), message, stack };
 }
 
-/** The outermost error's fields, the whole chain as one sentence in `message`, and each cause in `causes`. */
+/**
+ * Serialises the outermost error's fields, with the whole chain as one line in `message` and each cause in `causes`.
+ */
 function serialiseError(error: unknown): unknown {
   const [first, ...causes] = errorChain(error).map(serialiseOne);
   return { ...first, message: describeErrorChain(error), ...(causes.length > 0 ? { causes } : {}) };
 }
 
 export interface LogOptions {
-  /** The process: `node`, `admin`, ... */
+  /** Process name, such as `node` or `admin`. */
   readonly name: string;
   readonly node?: string;
   /** Default: info */
   readonly level?: LogLevel;
-  /** Default: standard output, written at once (a process that is killed has said its last word). */
+  /** Default: standard output, written synchronously so that a killed process loses no lines. */
   readonly destination?: DestinationStream;
 }
 
-/** Errors go into the fields `err`, `error` or `cause`: `log.warn({ err: error }, 'store write failed')`. */
+/**
+ * Creates a logger. Pass errors in the field `err`, `error` or `cause`:
+ * `log.warn({ err: error }, 'store write failed')`.
+ */
 export function openLog(options: LogOptions): Log {
   const { name, node, level = 'info', destination } = options;
   const settings = {
@@ -104,12 +109,12 @@ export function openLog(options: LogOptions): Log {
   return destination === undefined ? pino(settings) : pino(settings, destination);
 }
 
-/** Values for placeholders would come out inside the message, past the redaction. */
+/** Drops placeholder values, which would end up in the message text and bypass redaction. */
 function logWithoutInterpolation(this: Logger, args: unknown[], method: (...args: unknown[]) => void): void {
   method.apply(this, args.slice(0, typeof args[0] === 'string' ? 1 : 2));
 }
 
-/** A log whose every line carries `fields` too: `childLog(log, { callId })`. */
+/** Creates a logger that adds `fields` to every line: `childLog(log, { callId })`. */
 export function childLog(log: Log, fields: Readonly<Record<string, unknown>>): Log {
   return log.child(fields);
 }

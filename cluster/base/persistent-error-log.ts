@@ -1,34 +1,43 @@
-/** Trouble that is worth a warning only when it stays, such as a store that elects a leader: told once, until it is over. */
+/**
+ * Decides when to log an error that matters only if it persists, such as a store that is electing a leader. The error
+ * is reported once until it clears.
+ */
 import type { Clock } from './clock.js';
 
-/** Far above an election, and above the time in which a new store gets its tables. */
-const LASTING_MS = 10_000;
+/** Well above the duration of an election, and above the time needed to create the tables of a new store. */
+const LOG_AFTER_MS = 10_000;
 
-export class LastingTrouble {
+export class PersistentErrorLog {
   readonly #clock: Clock;
   readonly #afterMs: number;
   #sinceMs: number | undefined;
-  #isTold = false;
+  #isLogged = false;
 
-  constructor(clock: Clock, afterMs = LASTING_MS) {
+  constructor(clock: Clock, afterMs = LOG_AFTER_MS) {
     this.#clock = clock;
     this.#afterMs = afterMs;
   }
 
-  /** It is there. @returns whether to tell of it now */
+  /**
+   * Records that the error is present.
+   * @returns Whether to log it now.
+   */
   isDue(): boolean {
     const nowMs = this.#clock.monotonicMs();
     this.#sinceMs ??= nowMs;
-    if (this.#isTold || nowMs - this.#sinceMs < this.#afterMs) return false;
-    this.#isTold = true;
+    if (this.#isLogged || nowMs - this.#sinceMs < this.#afterMs) return false;
+    this.#isLogged = true;
     return true;
   }
 
-  /** All is well. @returns whether the trouble had been told, so that its end is worth a line too */
+  /**
+   * Records that the error has cleared.
+   * @returns Whether the error was logged, in which case the recovery should be logged too.
+   */
   end(): boolean {
-    const wasTold = this.#isTold;
+    const wasLogged = this.#isLogged;
     this.#sinceMs = undefined;
-    this.#isTold = false;
-    return wasTold;
+    this.#isLogged = false;
+    return wasLogged;
   }
 }

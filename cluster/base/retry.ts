@@ -1,51 +1,51 @@
-/** Tries again what may succeed later: bounded in attempts and, over all attempts together, in time. */
+/** Retries an operation, with limits on the number of attempts and on the total time. */
 import { baseErrors } from './base-errors.js';
 import type { Clock } from './clock.js';
 import { isOperatingError } from './errors.js';
 import type { Rng } from './rng.js';
 
 export interface Attempt {
-  /** 1 for the first. */
+  /** 1 for the first attempt. */
   readonly attempt: number;
   /** Aborted at the deadline and when the caller aborts. */
   readonly signal: AbortSignal;
-  /** What is left of the deadline over all attempts; more than 0. */
+  /** Time left until the overall deadline. Always positive. */
   readonly remainingMs: number;
 }
 
 export interface RetryOptions {
-  /** What is tried, for the error: "writing to the store". */
+  /** Describes the operation in error messages, for example "writing to the store". */
   readonly what?: string;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly deadlineMs: number;
-  /** From 1; Infinity leaves the bound to the deadline. */
+  /** At least 1. With Infinity, only the deadline applies. */
   readonly attemptsMax: number;
   /** The wait after attempt n is uniform between 0 and delayMs * 2^(n-1), at most delayMsMax ("full jitter"). */
   readonly delayMs: number;
   readonly delayMsMax: number;
   readonly signal?: AbortSignal;
-  /** Default: operating errors that say so themselves. */
+  /** Default: operational errors whose `retryable` flag is set. */
   readonly isRetryable?: (error: unknown) => boolean;
 }
 
-/** Beyond it the wait is at its maximum anyway, and 2^1024 is Infinity. */
+/** Caps the exponent. The delay has reached its maximum by then, and 2^1024 would be Infinity. */
 const DOUBLINGS_MAX = 52;
 
 /**
- * Full jitter (M. Brooker, "Exponential Backoff And Jitter", 2015): of the usual forms it spreads a herd of callers
- * best after a common outage.
+ * Full jitter (M. Brooker, "Exponential Backoff And Jitter", 2015). Among the usual variants, it best spreads a
+ * thundering herd after a shared outage.
  */
 function jitteredDelayMs(attempt: number, options: RetryOptions): number {
   const capMs = Math.min(options.delayMs * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX), options.delayMsMax);
   return options.rng.fraction() * capMs;
 }
 
-function isRetryableByItself(error: unknown): boolean {
+function hasRetryableFlag(error: unknown): boolean {
   return isOperatingError(error) && error.retryable;
 }
 
-/** One signal for the deadline and the caller's abort, whichever comes first. */
+/** Combines the deadline and the caller's abort signal into one signal. */
 class Limit {
   readonly endMs: number;
   readonly #options: RetryOptions;
@@ -84,13 +84,16 @@ class Limit {
     if (this.signal.aborted) throw this.#reason();
   }
 
-  /** The deadline's timer may be late: behind a long turn of the event loop nothing new must begin. */
+  /**
+   * Checks the clock as well as the signal: after a long event loop turn the deadline timer may be late, and no new
+   * attempt may start.
+   */
   throwIfOver(): void {
     if (this.remainingMs <= 0) this.#controller.abort(this.#deadlineError());
     this.throwIfAborted();
   }
 
-  /** @returns what `running` does, unless the limit is reached first; what it does afterwards is ignored */
+  /** Settles like `running`, unless the limit is reached first. A later result is ignored. */
   race<T>(running: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const fail = (): void => {
@@ -115,22 +118,17 @@ class Limit {
 }
 
 /**
- * Runs `operation` until it succeeds. It must be safe to repeat: an attempt whose answer was lost may have worked.
- * @returns the first success
- * @throws RETRY_DEADLINE_EXCEEDED or RETRY_ATTEMPTS_EXHAUSTED with the last failure as cause; a failure that is
- * not retryable, or the caller's abort reason, as it is
+ * Runs `operation` until it succeeds. The operation must be idempotent, because an attempt whose response was lost may
+ * have taken effect.
+ * @returns The first successful result.
+ * @throws RETRY_DEADLINE_EXCEEDED or RETRY_ATTEMPTS_EXHAUSTED, with the last failure as the cause.
+ * @throws A non-retryable failure or the caller's abort reason, unchanged.
  */
 export async function retry<T>(
   operation: (attempt: Attempt) => Promise<T>,
   options: RetryOptions,
 ): Promise<T> {
-  const {
-    clock,
-    what = 'the operation',
-    deadlineMs,
-    attemptsMax,
-    isRetryable = isRetryableByItself,
-  } = options;
+  const { clock, what = 'the operation', deadlineMs, attemptsMax, isRetryable = hasRetryableFlag } = options;
   if (!(attemptsMax >= 1)) throw new RangeError(`attemptsMax must be at least 1, not ${String(attemptsMax)}`);
   let attempt = 0;
   let last: unknown;

@@ -1,14 +1,20 @@
-/** Randomness, injected: seeded for tests and simulations, the system's for everything that must not be guessed. */
+/**
+ * Injectable randomness: a seeded generator for tests and simulations, and the system generator for anything that must
+ * be unpredictable.
+ */
 import { createHash, randomBytes } from 'node:crypto';
 
 export interface Rng {
   /** Uniform in [0, 1) with 32 bits. */
   fraction(): number;
-  /** Uniform whole number, both ends included. @throws RangeError when the range is empty or wider than 2^32 */
+  /**
+   * Returns a uniform integer from `min` to `max` inclusive.
+   * @throws RangeError if the range is empty or wider than 2^32.
+   */
   integer(min: number, max: number): number;
   /** @throws RangeError for an empty list */
   pick<T>(items: readonly T[]): T;
-  /** @throws RangeError when `count` is not a whole number from 0 */
+  /** @throws RangeError if `count` is not a non-negative integer. */
   bytes(count: number): Uint8Array;
 }
 
@@ -20,7 +26,7 @@ function rngOver(nextWord: () => number): Rng {
     if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || span < 1 || span > WORD_VALUES) {
       throw new RangeError(`no range to draw a whole number from: ${String(min)} to ${String(max)}`);
     }
-    // Words beyond the last whole multiple of the span would make small results more likely.
+    // Reject words beyond the last multiple of the span to avoid modulo bias.
     const limit = WORD_VALUES - (WORD_VALUES % span);
     let word = nextWord();
     while (word >= limit) word = nextWord();
@@ -42,11 +48,12 @@ function rngOver(nextWord: () => number): Rng {
 }
 
 /**
- * The same seed gives the same sequence on every machine. Never for ids or keys of a real site.
+ * Creates a deterministic generator: the same seed gives the same sequence on every machine. Never use it for the IDs
+ * or keys of a real site.
  *
- * Generator: sfc32, the "small fast counting" generator of Chris Doty-Humphrey (PractRand, sfc.h); three 32-bit
- * words of state and a counter, hence a period of at least 2^32. The state is the SHA-256 of the seed, so that
- * similar seeds give unrelated sequences.
+ * The algorithm is sfc32, Chris Doty-Humphrey's "small fast counting" generator (PractRand, sfc.h). It has three 32-bit
+ * state words and a counter, so its period is at least 2^32. The initial state is the SHA-256 of the seed, so similar
+ * seeds give unrelated sequences.
  */
 export function seededRng(seed: string): Rng {
   const hash = createHash('sha256').update(seed).digest();
@@ -62,7 +69,10 @@ export function seededRng(seed: string): Rng {
   });
 }
 
-/** One call to the system costs as much as some hundred bytes: an id for each message would notice it. */
+/**
+ * Random bytes are pooled because one system call costs as much as generating several hundred bytes, which matters when
+ * every message needs an ID.
+ */
 const POOL_BYTES = 4096;
 
 /** Cryptographically strong; use it for ids, nonces and keys. */
@@ -76,7 +86,7 @@ export function systemRng(): Rng {
       used = 0;
     }
     used += count;
-    // Each byte is handed out once; the view shares nothing with the next one.
+    // Each byte is returned only once, so successive views never overlap.
     return pool.subarray(used - count, used);
   };
   return { ...rngOver(() => take(4).readUInt32LE(0)), bytes: take };

@@ -1,6 +1,6 @@
 /**
- * Runs another program to its end. Every run has a deadline; a failure says which command ended how, with what it
- * printed. Never through a shell: words are words.
+ * Runs an external program to completion, with a deadline. A failure reports the command, how it ended and its output.
+ * No shell is involved, so arguments are passed verbatim.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { baseErrors } from './base-errors.js';
@@ -11,7 +11,7 @@ export interface RunOptions {
   readonly input?: string;
   /** Default 10 s. */
   readonly deadlineMs?: number;
-  /** Out of reach of the terminal: a Ctrl-C must not end what is being done in answer to it. */
+  /** Detaches the command from the terminal, so that Ctrl-C cannot kill the cleanup that it triggered. */
   readonly inOwnSession?: boolean;
 }
 
@@ -25,7 +25,10 @@ function collect(child: ChildProcess): { out: () => string; err: () => string } 
   return { out: () => Buffer.concat(out).toString('utf8'), err: () => Buffer.concat(err).toString('utf8') };
 }
 
-/** @returns standard output. @throws COMMAND_FAILED when it does not end with 0 within the deadline */
+/**
+ * Runs a command and returns its standard output.
+ * @throws COMMAND_FAILED if it does not exit with status 0 within the deadline.
+ */
 export function runCommand(command: readonly [string, ...string[]], options: RunOptions): Promise<string> {
   const [program, ...args] = command;
   return new Promise((resolve, reject) => {
@@ -53,7 +56,7 @@ export function runCommand(command: readonly [string, ...string[]], options: Run
       else fail(timedOut ? 'a deadline' : String(signal ?? code));
     });
     child.stdin.on('error', () => {
-      // The program ended before it had read its input; its exit status says what matters.
+      // The program exited before reading its input. Its exit status decides the result.
     });
     child.stdin.end(options.input ?? '');
   });

@@ -1,15 +1,15 @@
 /**
- * Tells the service manager (systemd, or the laboratory's supervisor) that this process is ready and alive. The
- * only file that knows the package systemd-notify.
+ * Notifies the service manager (systemd, or the lab supervisor) that this process is ready and alive. This is the only
+ * file that imports the systemd-notify package.
  *
- * A process must never fail, wait or die because nobody listens: without NOTIFY_SOCKET nothing is sent, and a
- * message that fails is logged once. The package starts a program per message and cannot feed the watchdog; that is
- * fed over a line of its own (watchdog-line.ts), and only after a real check of liveness (never from a bare timer,
- * which would keep a deaf process alive).
+ * A missing listener must never fail, block or crash the process: without NOTIFY_SOCKET nothing is sent, and a failed
+ * message is logged once. The package spawns a program per message and cannot feed the watchdog. The watchdog is fed
+ * over a separate channel (watchdog-line.ts), and only after a real liveness check; a bare timer would keep an
+ * unresponsive process alive.
  *
- * The program waits up to 5 s until the manager has read its message, because the manager cannot tell to which unit
- * a sender belongs that has ended already (systemd-notify(1), --no-block). A unit needs NotifyAccess=all: messages come
- * from the programs' own process ids.
+ * The program waits up to 5 s for the manager to read its message, because the manager cannot attribute a sender that
+ * has already exited to a unit (systemd-notify(1), --no-block). The unit needs NotifyAccess=all, because messages come
+ * from the PIDs of the spawned programs.
  */
 import { closeSync, openSync } from 'node:fs';
 import systemdNotify from 'systemd-notify';
@@ -18,26 +18,30 @@ import type { Log } from './log.js';
 import { WatchdogLine } from './watchdog-line.js';
 
 export interface ServiceNotifyOptions {
-  /** process.env.NOTIFY_SOCKET; the package reads the variable itself, so no other value works for it */
+  /** The value of process.env.NOTIFY_SOCKET. The package reads that variable itself, so no other value works. */
   readonly socketPath: string | undefined;
-  /** process.env.WATCHDOG_USEC: microseconds within which the manager wants a sign of life */
+  /** The value of process.env.WATCHDOG_USEC: the watchdog timeout in microseconds. */
   readonly watchdogUsec: string | undefined;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** No method waits or throws. */
+/** No method blocks or throws. */
 export interface ServiceNotify {
-  /** Says READY=1, with a first sentence. */
+  /** Sends READY=1 with an initial status line. */
   ready(status?: string): void;
-  /** One sentence for `systemctl status` and the panel. Sentences arrive in order; of many at once, the last. */
-  status(sentence: string): void;
   /**
-   * Asks `isAlive` now and every third of the watchdog's time, and feeds the watchdog when it answers true. One
-   * check at a time: while one hangs, nothing is fed. Does nothing when the manager wants no sign of life.
+   * Sets the status line for `systemctl status` and the panel. Updates arrive in order; a burst is coalesced to the
+   * latest.
+   */
+  status(text: string): void;
+  /**
+   * Calls `isAlive` now and then every third of the watchdog timeout, and feeds the watchdog when it returns true.
+   * Checks never overlap, so the watchdog is not fed while one hangs. Does nothing if the manager has no watchdog
+   * configured.
    */
   startWatchdog(isAlive: () => Promise<boolean>): void;
-  /** Ends the watchdog's checks. Sentences can still be sent. */
+  /** Stops the liveness checks. Status lines can still be sent. */
   stop(): void;
 }
 
@@ -53,13 +57,13 @@ const SILENT: ServiceNotify = {
   stop: () => undefined,
 };
 
-/** Starting a program with three pipes takes 9. */
+/** Spawning a program with three pipes needs 9 descriptors. */
 const SPARE_DESCRIPTORS = 16;
 
 /**
- * The package survives a program that cannot be started, except for want of file descriptors: then it trips over
- * pipes that were never made and leaves the error event unheard, which ends the process and with it every call.
- * Nothing else of this process runs between this check and the start.
+ * The package handles spawn failures, except when file descriptors run out. It then accesses pipes that were never
+ * created and leaves the error event unhandled, which crashes the process and drops every call. No other code in this
+ * process runs between this check and the spawn.
  */
 function hasSpareDescriptors(): boolean {
   const opened: number[] = [];
@@ -78,9 +82,9 @@ async function sendMessage(message: Message): Promise<void> {
   await systemdNotify(message);
 }
 
-/** A line break would begin another variable of the protocol, MAINPID=1 for example (sd_notify(3)). */
-function oneLine(sentence: string): string {
-  return sentence.replaceAll(/\p{Cc}+/gu, ' ').slice(0, 1000);
+/** Removes control characters: a line break would start another protocol variable, such as MAINPID=1 (sd_notify(3)). */
+function oneLine(text: string): string {
+  return text.replaceAll(/\p{Cc}+/gu, ' ').slice(0, 1000);
 }
 
 class SystemdServiceNotify implements ServiceNotify {
@@ -89,7 +93,7 @@ class SystemdServiceNotify implements ServiceNotify {
   #unsent: Message | undefined;
   #isSending = false;
   #isFailing = false;
-  /** Checks in a row. */
+  /** Consecutive failed liveness checks. */
   #misses = 0;
   #isStopped = false;
   #timer: Timer | undefined;
@@ -102,11 +106,11 @@ class SystemdServiceNotify implements ServiceNotify {
   }
 
   ready(status = 'ready'): void {
-    this.#say({ ready: true, status: oneLine(status) });
+    this.#send({ ready: true, status: oneLine(status) });
   }
 
-  status(sentence: string): void {
-    this.#say({ status: oneLine(sentence) });
+  status(text: string): void {
+    this.#send({ status: oneLine(text) });
   }
 
   startWatchdog(isAlive: () => Promise<boolean>): void {
@@ -123,8 +127,11 @@ class SystemdServiceNotify implements ServiceNotify {
     this.#watchdog.close();
   }
 
-  /** One program at a time: two started together may arrive in either order, and an old sentence would stay. */
-  #say(message: Message): void {
+  /**
+   * Sends one message at a time. Messages from two concurrent programs could arrive in either order and leave a stale
+   * status.
+   */
+  #send(message: Message): void {
     this.#unsent = { ...this.#unsent, ...message };
     if (!this.#isSending) void this.#sendAll();
   }
@@ -148,15 +155,15 @@ class SystemdServiceNotify implements ServiceNotify {
   }
 
   /**
-   * The log says why the manager killed the process, which it does after three misses. One is no trouble: whoever has no core
-   * for a second answers late.
+   * Runs one liveness check and logs failures, to explain why the manager kills the process after three misses. A
+   * single miss is not an error: a process that gets no CPU for a second responds late.
    */
   async #check(isAlive: () => Promise<boolean>, intervalMs: number): Promise<boolean> {
     const { clock, log } = this.#options;
     const overdue = clock.schedule(intervalMs, () => {
       log.error({ intervalMs }, 'liveness check does not answer, watchdog not fed');
     });
-    const answer = await askIfAlive(isAlive);
+    const answer = await checkLiveness(isAlive);
     overdue.cancel();
     if (answer.isAlive) {
       if (this.#misses > 0) log.info('liveness check passed again, watchdog fed');
@@ -170,7 +177,7 @@ class SystemdServiceNotify implements ServiceNotify {
     return false;
   }
 
-  /** Never rejects. Of failures in a row only the first is logged. */
+  /** Logs only the first of consecutive failures. Never rejects. */
   async #logFailure(sent: Promise<void>): Promise<void> {
     try {
       await sent;
@@ -190,7 +197,7 @@ class SystemdServiceNotify implements ServiceNotify {
   }
 }
 
-async function askIfAlive(isAlive: () => Promise<boolean>): Promise<{ isAlive: boolean; err?: unknown }> {
+async function checkLiveness(isAlive: () => Promise<boolean>): Promise<{ isAlive: boolean; err?: unknown }> {
   try {
     return { isAlive: await isAlive() };
   } catch (err) {

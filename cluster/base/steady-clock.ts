@@ -1,16 +1,16 @@
 /**
- * Wall time for deadlines that others go on with: the partner, or the process after this one. Somebody may set the clock of the
- * machine, most often NTP when the power has come back; with deadlines in wall time, whoever waits would have waited for hours
- * too long. This clock goes on as before until whoever uses it moves what is noted, all in one moment.
+ * Wall time for deadlines that are handed to the partner or to the next process. The system clock may be stepped, most
+ * often by NTP after a power outage, and a wall-time deadline could then keep a caller waiting hours too long. This
+ * clock ignores a step until its user calls `follow` and shifts all stored times at once.
  */
 import type { Clock, Timer } from './clock.js';
 
-/** What is less moves a deadline by less than anybody notices. */
-const SET_MS_MIN = 1000;
+/** A smaller step moves deadlines too little to be noticed. */
+const STEP_THRESHOLD_MS = 1000;
 
 export class SteadyClock implements Clock {
   readonly #clock: Clock;
-  /** Wall time less monotonic time, as it was followed last. */
+  /** Wall time minus monotonic time, as of the last synchronisation with the system clock. */
   #offsetMs: number;
 
   constructor(clock: Clock) {
@@ -26,7 +26,10 @@ export class SteadyClock implements Clock {
     return this.#clock.wallMs() - this.#findStep();
   }
 
-  /** Shows what the machine's clock shows. @returns by how much that was set: every time that is noted has to move by it */
+  /**
+   * Synchronises with the system clock.
+   * @returns The size of the step in milliseconds. Every stored time must be shifted by this amount.
+   */
   follow(): number {
     const byMs = this.#findStep();
     this.#offsetMs += byMs;
@@ -44,7 +47,7 @@ export class SteadyClock implements Clock {
   #findStep(): number {
     const offsetMs = this.#clock.wallMs() - this.#clock.monotonicMs();
     const byMs = Math.round(offsetMs - this.#offsetMs);
-    if (Math.abs(byMs) >= SET_MS_MIN) return byMs;
+    if (Math.abs(byMs) >= STEP_THRESHOLD_MS) return byMs;
     this.#offsetMs = offsetMs;
     return 0;
   }

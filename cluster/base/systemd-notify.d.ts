@@ -6,8 +6,8 @@ declare module 'systemd-notify' {
     readonly pid?: number;
   }
   /**
-   * Runs the program systemd-notify with this process's environment and waits for its end.
-   * Rejects with the Error of a failed start, or with the program's output as a string, which may be empty.
+   * Runs the systemd-notify program with this process's environment and waits for it to exit. Rejects with an Error if
+   * the spawn fails, or with the program's output as a string, which may be empty.
    */
   function notify(options: NotifyOptions): Promise<unknown>;
   export = notify;

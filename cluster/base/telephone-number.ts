@@ -1,22 +1,22 @@
 /**
- * One spelling for each telephone number, so that rules and records can compare them: `+861065123456` for a number of
- * the network, digits for a short one of the house. Pure; the cost is linear and bounded.
+ * Normalises telephone numbers so that rules and records can compare them: `+861065123456` for a public number, plain
+ * digits for a short internal one. The functions are pure, with linear and bounded cost.
  */
 
 export interface NumberPlan {
-  /** `86` */
+  /** For example `86`. */
   readonly countryCode: string;
-  /** `10`, without the national prefix. */
+  /** Without the national prefix, for example `10`. */
   readonly areaCode: string;
-  /** `0` */
+  /** For example `0`. */
   readonly nationalPrefix: string;
-  /** `00` */
+  /** For example `00`. */
   readonly internationalPrefix: string;
-  /** Numbers of at most so many digits are the house's own, or short codes; they stay as they are. */
+  /** Numbers with at most this many digits are internal numbers or short codes, and are left unchanged. */
   readonly shortDigitsMax: number;
 }
 
-/** E.164 has 15 digits; prefixes come on top. */
+/** E.164 allows 15 digits, and dialling prefixes add to that. */
 const CHARACTERS_MAX = 32;
 const SEPARATORS = new Set([' ', '-', '.', '(', ')', '/']);
 
@@ -25,14 +25,18 @@ function digitsOf(text: string): string | undefined {
   for (const character of text.slice(0, CHARACTERS_MAX + 1)) {
     if (SEPARATORS.has(character)) continue;
     const isDigit = character >= '0' && character <= '9';
-    // Feature codes are numbers, too.
+    // Accept * and # because feature codes count as numbers.
     if (!isDigit && character !== '*' && character !== '#') return undefined;
     digits += character;
   }
   return digits === '' || digits.length > CHARACTERS_MAX ? undefined : digits;
 }
 
-/** @param written user part of a URI, or what somebody typed @returns undefined for what is no number */
+/**
+ * Converts a number to its normal form.
+ * @param written The user part of a URI, or user input.
+ * @returns Undefined if the text is not a telephone number.
+ */
 export function normaliseNumber(written: string, plan: NumberPlan): string | undefined {
   const isInternational = written.startsWith('+');
   const digits = digitsOf(isInternational ? written.slice(1) : written);
@@ -42,19 +46,23 @@ export function normaliseNumber(written: string, plan: NumberPlan): string | und
   return `+${withoutPrefix(withCountry(digits, plan), plan)}`;
 }
 
-/** @param written a number as people dial it, or its beginning with `*` behind it @returns the same for normalised numbers */
+/**
+ * Converts a number pattern so that it matches normalised numbers.
+ * @param written A number as it is dialled, or a prefix followed by `*`.
+ */
 export function normalisePattern(written: string, plan: NumberPlan): string {
   if (!written.endsWith('*')) return normaliseNumber(written, plan) ?? written;
   const start = written.slice(0, -1);
   if (start.startsWith('+')) return `+${withoutPrefix(start.slice(1), plan)}*`;
-  // Of a few digits it is a beginning of short numbers, which begin with anything but 0.
+  // A prefix of only a few digits matches short numbers, which never start with 0.
   const isShort = start.length <= plan.shortDigitsMax && !(hasZero(plan) && start.startsWith('0'));
   return isShort ? written : `+${withoutPrefix(withCountry(start, plan), plan)}*`;
 }
 
 /**
- * To look for a number where it stands as carriers have written it.
- * @param typed a number, or a part of one @returns the digits of it that are in every spelling
+ * Returns the digits that every format of a number has in common, for searching numbers that are stored as the carrier
+ * sent them.
+ * @param typed A complete or partial number.
  */
 export function commonDigits(typed: string, plan: NumberPlan): string {
   const { areaCode, shortDigitsMax } = plan;
@@ -68,7 +76,7 @@ function nationalDigits(typed: string, plan: NumberPlan): string {
   const isInternational = typed.startsWith('+');
   const digits = digitsOf(isInternational ? typed.slice(1) : typed) ?? typed;
   const hasPrefix = digits.startsWith(nationalPrefix) && digits.length > shortDigitsMax;
-  // It may be the end of a number as well as its beginning.
+  // A short input may be the end of a number as well as its beginning.
   if (!isInternational && !hasPrefix && digits.length <= areaDigitsMax(plan)) return digits;
   const whole = withoutPrefix(isInternational ? digits : withCountry(digits, plan), plan);
   return (whole.startsWith(countryCode) ? whole.slice(countryCode.length) : whole) || digits;
@@ -79,16 +87,19 @@ function withCountry(digits: string, plan: NumberPlan): string {
   if (digits.startsWith(internationalPrefix)) return digits.slice(internationalPrefix.length);
   if (digits.startsWith(nationalPrefix)) return `${countryCode}${digits.slice(nationalPrefix.length)}`;
   if (digits.length <= areaDigitsMax(plan)) return `${countryCode}${areaCode}${digits}`;
-  // As carriers write it who leave out the plus, or the prefix: mobile and service numbers are dialled so by everybody.
+  // Some carriers omit the plus sign or the prefix, and mobile and service numbers are always dialled without a prefix.
   return digits.startsWith(countryCode) ? digits : `${countryCode}${digits}`;
 }
 
-/** Of numbers within an area. China: seven or eight (工信部 numbering plan); elsewhere what is longer has a country code. */
+/**
+ * Maximum length of a local number. China uses seven or eight digits (工信部 numbering plan); elsewhere, a longer
+ * number is assumed to include a country code.
+ */
 function areaDigitsMax({ countryCode }: NumberPlan): number {
   return countryCode === '86' ? 8 : countryCode.length + 9;
 }
 
-/** Some carriers leave the prefix behind the country code: `+8601065123456`. */
+/** Removes the national prefix that some carriers leave after the country code: `+8601065123456`. */
 function withoutPrefix(digits: string, plan: NumberPlan): string {
   const { countryCode } = plan;
   return hasZero(plan) && digits.startsWith(`${countryCode}0`)
@@ -96,17 +107,25 @@ function withoutPrefix(digits: string, plan: NumberPlan): string {
     : digits;
 }
 
-/** No area begins with the prefix of its country when that is 0; with others, such as the 8 of Russia, some do. */
+/**
+ * No area code starts with the national prefix if that prefix is 0. With other prefixes, such as Russia's 8, some do.
+ */
 function hasZero({ nationalPrefix }: NumberPlan): boolean {
   return nationalPrefix === '0';
 }
 
-/** @param national without country code @returns whether it is dialled without the national prefix: mobile phones, 400 and 800 */
+/**
+ * Returns whether a number is dialled without the national prefix, as mobile, 400 and 800 numbers are.
+ * @param national The number without its country code.
+ */
 export function hasNoPrefix(national: string, { countryCode }: NumberPlan): boolean {
   return countryCode === '86' && /^(1\d{10}|[48]00\d{7})$/.test(national);
 }
 
-/** @param pattern a number, or its beginning with `*` behind it; both in normal form */
+/**
+ * Matches a number against a pattern. Both must be normalised.
+ * @param pattern A number, or a prefix followed by `*`.
+ */
 export function matchesNumber(pattern: string, number: string): boolean {
   return pattern.endsWith('*') ? number.startsWith(pattern.slice(0, -1)) : number === pattern;
 }

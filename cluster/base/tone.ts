@@ -1,6 +1,7 @@
 /**
- * Who is heard: each user agent sends a tone of its own, a multiple of 50 Hz, so that a frame of 20 ms is a whole
- * number of periods and one frame repeats without a click. The tone is found again also after transcoding. Pure.
+ * Test tones that identify whose audio is heard. Each user agent sends its own frequency, a multiple of 50 Hz, so that
+ * a 20 ms frame holds a whole number of periods and repeats without a click. A tone can still be detected after
+ * transcoding. Pure.
  */
 
 export type Codec = 'PCMU' | 'PCMA';
@@ -53,7 +54,10 @@ const DECODED: Readonly<Record<Codec, Int16Array>> = {
   PCMA: tableOf(decodeALaw),
 };
 
-/** @param hz multiple of 50 from 300 to 3400; 0 is silence */
+/**
+ * Generates one 20 ms frame of a tone.
+ * @param hz A multiple of 50 from 300 to 3400, or 0 for silence.
+ */
 export function toneFrame(hz: number, codec: Codec): Buffer {
   const encode = ENCODERS[codec];
   return Buffer.from(
@@ -63,7 +67,10 @@ export function toneFrame(hz: number, codec: Codec): Buffer {
   );
 }
 
-/** Two tones at once, of any frequency. @param index of the frame, of several that follow each other */
+/**
+ * Generates one frame of two simultaneous tones of any frequency.
+ * @param index Position of the frame in a sequence of consecutive frames.
+ */
 export function pairFrame(pair: readonly [number, number], index: number, codec: Codec): Buffer {
   const sampleAt = (at: number): number =>
     pair.reduce((sum, hz) => sum + (AMPLITUDE / 2) * Math.sin((2 * Math.PI * hz * at) / RATE), 0);
@@ -74,10 +81,14 @@ export function pairFrame(pair: readonly [number, number], index: number, codec:
 const FACTORS = Float64Array.from({ length: BINS }, (_, bin) => 2 * Math.cos((2 * Math.PI * bin) / SAMPLES));
 const SCRATCH = new Float64Array(SAMPLES);
 
-/** Below it is silence; a tone of ours has about 0.5 of the full square. */
+/** Amplitude below which a frame counts as silence. The generated tones are far louder (`AMPLITUDE`). */
 const SILENCE = 200;
 
-/** @param payload a frame of 20 ms @returns the strongest multiple of 50 Hz above 250; 0 for silence */
+/**
+ * Detects the dominant tone in a frame.
+ * @param payload A 20 ms frame.
+ * @returns The strongest multiple of 50 Hz above 250 Hz, or 0 for silence.
+ */
 export function findTone(payload: Uint8Array, codec: Codec): number {
   const table = DECODED[codec];
   const count = Math.min(payload.length, SAMPLES);
@@ -92,7 +103,7 @@ export function findTone(payload: Uint8Array, codec: Codec): number {
   return best;
 }
 
-/** Goertzel's recurrence over the scratch frame: what a discrete Fourier transform has at this one frequency. */
+/** Computes the power of one DFT bin of the scratch frame with the Goertzel algorithm. */
 function powerOf(bin: number): number {
   const factor = FACTORS[bin] ?? 0;
   let [last, beforeLast] = [0, 0];

@@ -1,7 +1,7 @@
 /**
- * A line to the service manager's socket that stays open: one small program (socat) for the life of this process, and a
- * write of some bytes for each sign of life. Starting a program for each costs the process that starts it a copy of its
- * page tables: 60 ms in which call control answered nobody (measured, 120 MiB, virtual machine).
+ * A persistent channel to the service manager's socket: one socat child for the life of this process, and a small write
+ * for each watchdog keepalive. Spawning a program per keepalive copies the parent's page tables, which stalled call
+ * control for 60 ms (measured with 120 MiB on a virtual machine).
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { Socket } from 'node:net';
@@ -16,19 +16,19 @@ export class WatchdogLine {
   readonly #onBroken: (error: Error) => void;
   #program: ChildProcess | undefined;
 
-  /** @param onBroken the program could not be started or has ended; the next sign of life starts it again */
+  /** @param onBroken Called if socat fails to start or exits. The next keepalive starts it again. */
   constructor(socketPath: string, onBroken: (error: Error) => void) {
     this.#socketPath = socketPath;
     this.#onBroken = onBroken;
   }
 
-  /** Neither waits nor throws. */
+  /** Sends a watchdog keepalive. Never blocks or throws. */
   feed(): void {
     this.#program ??= this.#start();
     this.#program.stdin?.write('WATCHDOG=1\n');
   }
 
-  /** The program ends when there is nothing more to read. */
+  /** Closes socat's input, which makes it exit. */
   close(): void {
     this.#program?.stdin?.end();
   }
@@ -37,16 +37,16 @@ export class WatchdogLine {
     const program = spawn('socat', ['-u', '-', destinationOf(this.#socketPath)], {
       stdio: ['pipe', 'ignore', 'ignore'],
     });
-    const isOver = (error: Error): void => {
+    const onEnded = (error: Error): void => {
       if (this.#program !== program) return;
       this.#program = undefined;
       this.#onBroken(error);
     };
-    program.once('error', isOver);
+    program.once('error', onEnded);
     program.once('exit', (code, signal) => {
-      isOver(new Error(`socat to the service manager ended with ${String(code ?? signal)}`));
+      onEnded(new Error(`socat to the service manager ended with ${String(code ?? signal)}`));
     });
-    // Its exit tells the same.
+    // The exit handler reports the same failure.
     program.stdin.on('error', () => undefined);
     program.unref();
     if (program.stdin instanceof Socket) program.stdin.unref();

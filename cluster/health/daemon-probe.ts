@@ -1,6 +1,6 @@
 /**
- * Asks the daemons of this node whether they work, over the same interfaces that their users use. Every probe ends
- * within its deadline, whatever the daemon does.
+ * Health probes for the daemons of this node, using the same interfaces as their clients. Every probe ends within its
+ * deadline, whatever the daemon does.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { get } from 'node:http';
@@ -10,51 +10,54 @@ import type { RqliteClient } from '../store/rqlite-client.js';
 
 export interface DaemonHealth {
   readonly name: string;
-  /** `starting`: it answers, and is not what it shall be yet. */
+  /** `starting` means that the daemon responds but is not ready yet. */
   readonly state: 'up' | 'starting' | 'down';
-  /** For people: "leader of term 3", "replica of 10.77.0.2 in sync". */
+  /** Human-readable detail, such as "leader of term 3" or "replica of 10.77.0.2 in sync". */
   readonly detail: string;
-  /** Since when it is in this state, as far as this process or the daemon knows. */
+  /** When the daemon entered this state, as far as this process or the daemon knows. */
   readonly sinceWallMs?: number;
-  /** Down, and its process is there: it takes connections and says nothing. */
+  /** Set if the daemon is down although its process exists: it accepts connections but does not respond. */
   readonly isSilent?: true;
 }
 
 export interface DaemonProbe {
   readonly name: string;
-  /** Rejects when the daemon does not answer. */
+  /** Rejects if the daemon does not respond. */
   readonly ask: () => Promise<Omit<DaemonHealth, 'name'>>;
 }
 
 export const PROBE_DEADLINE_MS = 500;
-/** Both questions to the store together stay below what a probe may take. */
-const IN_STEP_DEADLINE_MS = 400;
+/** Chosen so that the two store requests together stay within the probe's time limit. */
+const SYNC_CHECK_TIMEOUT_MS = 400;
 
-class SilentError extends Error {}
+class NoResponseError extends Error {}
 
 function firstSentence(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).split('\n')[0] ?? '';
 }
 
-/** Never rejects and ends within twice the deadline, whatever the probe does. */
+/** Runs one probe. Never rejects, and ends within twice the deadline whatever the probe does. */
 export async function probeDaemon(probe: DaemonProbe, clock: Clock): Promise<DaemonHealth> {
   let timer: Timer | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     timer = clock.schedule(2 * PROBE_DEADLINE_MS, () => {
-      reject(new SilentError('gives no answer'));
+      reject(new NoResponseError('gives no answer'));
     });
   });
   try {
     return { name: probe.name, ...(await Promise.race([probe.ask(), late])) };
   } catch (error) {
-    const silence = error instanceof SilentError ? { isSilent: true as const } : {};
+    const silence = error instanceof NoResponseError ? { isSilent: true as const } : {};
     return { name: probe.name, state: 'down', detail: firstSentence(error), ...silence };
   } finally {
     timer?.cancel();
   }
 }
 
-/** Up only when it has everything that its leader has: one that stays behind answers as well as any other. */
+/**
+ * Probes rqlite. A node counts as up only once it has caught up with its leader, because a lagging node responds like
+ * any other.
+ */
 export function rqliteProbe(store: RqliteClient): DaemonProbe {
   return {
     name: 'rqlited',
@@ -62,7 +65,7 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
       const { state, term, leaderId } = await store.raftStatus(PROBE_DEADLINE_MS);
       if (leaderId === '') return { state: 'starting', detail: `no leader, term ${String(term)}` };
       const role = state === 'Leader' ? 'leader' : `follows ${leaderId}`;
-      if (!(await store.isReady(IN_STEP_DEADLINE_MS))) {
+      if (!(await store.isReady(SYNC_CHECK_TIMEOUT_MS))) {
         return { state: 'starting', detail: `${role}, term ${String(term)}, not in step with it` };
       }
       return { state: 'up', detail: `${role}, term ${String(term)}` };
@@ -70,10 +73,13 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
   };
 }
 
-/** GET of a path on this machine. @throws Error when the answer is no 200, breaks off or does not come in time */
+/**
+ * Sends an HTTP GET to localhost.
+ * @throws Error if the response is not 200, is truncated or times out.
+ */
 function getText(port: number, path: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    // A connection that was to stay and is given up costs rtpengine a core for seconds (docs/media-relay.md, trap R).
+    // An abandoned keep-alive connection costs rtpengine a CPU core for several seconds (docs/media-relay.md, trap R).
     const headers = { connection: 'close' };
     const request = get(
       { host: '127.0.0.1', port, path, headers, timeout: PROBE_DEADLINE_MS },
@@ -90,7 +96,7 @@ function getText(port: number, path: string): Promise<string> {
         });
       },
     );
-    request.on('timeout', () => request.destroy(new SilentError(`no answer on port ${String(port)}`)));
+    request.on('timeout', () => request.destroy(new NoResponseError(`no answer on port ${String(port)}`)));
     request.on('error', reject);
   });
 }
@@ -111,28 +117,31 @@ export function rtpengineProbe(port: number): DaemonProbe {
 const GONE = 'its process is gone';
 
 /**
- * Whether somebody listens there. One that has too much to do, or stands still, still does: the kernel takes the connection. Only
- * a refusal says that nobody is there.
+ * Checks whether a process listens at the endpoint. An overloaded or stalled process passes, because the kernel accepts
+ * the connection. Only a refused connection shows that the process is gone.
  */
-export function listenerProbe(name: string, place: NetConnectOpts): DaemonProbe {
+export function listenerProbe(name: string, endpoint: NetConnectOpts): DaemonProbe {
   return {
     name,
     ask: () =>
       new Promise((resolve, reject) => {
-        const socket = createConnection(place);
+        const socket = createConnection(endpoint);
         socket.once('connect', () => {
           socket.destroy();
           resolve({ state: 'up', detail: 'runs' });
         });
         socket.once('error', (error: NodeJS.ErrnoException) => {
           const isGone = error.code === 'ECONNREFUSED' || error.code === 'ENOENT';
-          reject(isGone ? new Error(GONE) : new SilentError(error.message));
+          reject(isGone ? new Error(GONE) : new NoResponseError(error.message));
         });
       }),
   };
 }
 
-/** keepalived has no interface to ask; its process is looked for. Where it must not start, the reason is told. */
+/**
+ * Checks that the keepalived process exists, since keepalived has no status interface. If it was prevented from
+ * starting, reports the reason.
+ */
 export function keepalivedProbe(files: { readonly pid: string; readonly verdict: string }): DaemonProbe {
   return {
     name: 'keepalived',
@@ -147,8 +156,8 @@ export function keepalivedProbe(files: { readonly pid: string; readonly verdict:
   };
 }
 
-/** The last answer of every probe, so that who asks gets it at once. */
-export class HealthWatch {
+/** Caches the latest result of every probe, so that status requests return immediately. */
+export class HealthMonitor {
   readonly #probes: readonly DaemonProbe[];
   readonly #clock: Clock;
   #last: readonly DaemonHealth[] = [];
@@ -162,13 +171,16 @@ export class HealthWatch {
     return this.#last;
   }
 
-  /** Asks every daemon once. */
-  async look(): Promise<void> {
+  /** Probes every daemon once. */
+  async check(): Promise<void> {
     const found = await Promise.all(this.#probes.map((probe) => probeDaemon(probe, this.#clock)));
     this.#last = found.map((daemon) => ({ ...daemon, sinceWallMs: this.#sinceOf(daemon) }));
   }
 
-  /** It stays the same as long as the state does, whatever is said of it by the second. */
+  /**
+   * Returns when the daemon entered its state. The value is kept while the state is unchanged, even if later probes
+   * report a different time.
+   */
   #sinceOf({ name, state, sinceWallMs }: DaemonHealth): number {
     const before = this.#last.find((one) => one.name === name);
     const known = before?.state === state ? before.sinceWallMs : sinceWallMs;

@@ -1,18 +1,21 @@
-/** The report of this node for its panel: a file on tmpfs, replaced as a whole, so that no reader meets half of it. */
+/**
+ * This node's status report for its panel. It is a file on tmpfs, replaced atomically so that readers never see a
+ * partial report.
+ */
 import { rename, writeFile } from 'node:fs/promises';
 import type { DaemonHealth } from './daemon-probe.js';
 
 export interface ReportedAddress {
   readonly address: string;
-  /** This node answers on it now. */
+  /** Whether this node currently holds the address. */
   readonly isHeld: boolean;
-  /** The partner holds it, and its adverts do not arrive here. */
+  /** The partner holds the address, but its VRRP advertisements do not reach this node. */
   readonly isPathLost?: boolean;
-  /** One more with each owner. Absent: nobody shares it. */
+  /** Incremented at each change of owner. Absent if the address is not shared with a partner. */
   readonly generation?: number;
 }
 
-/** A node that only votes, as this node sees it. */
+/** A voting-only node, as seen from this node. */
 export interface ReportedVoter {
   readonly nodeId: string;
   readonly isUp: boolean;
@@ -23,9 +26,9 @@ export interface NodeReport {
   readonly daemons: readonly DaemonHealth[];
   readonly serviceAddresses: readonly ReportedAddress[];
   readonly voters: readonly ReportedVoter[];
-  /** Since when nobody says that it may do everything (cluster/site-role); null: it may. */
-  readonly islandSinceWallMs: number | null;
-  /** It may not because the DR site serves the hospital. */
+  /** When this node became isolated (cluster/standing), or null if it is not isolated. */
+  readonly isolatedSinceWallMs: number | null;
+  /** Whether this node is fenced because the DR site serves the hospital. */
   readonly isFenced: boolean;
 }
 
@@ -33,7 +36,7 @@ function listed(words: readonly string[]): string {
   return words.join(' and ');
 }
 
-/** One sentence for people, worst news first. */
+/** Summarises the node in one line for operators, giving priority to the worst problems. */
 export function describeNode(
   daemons: readonly DaemonHealth[],
   addresses: readonly ReportedAddress[],
@@ -45,13 +48,16 @@ export function describeNode(
     .map(({ name, detail }) => `${name} ${detail}`);
   const held = addresses.filter(({ isHeld }) => isHeld).map(({ address }) => address);
   const holds = held.length === 0 ? 'holds no service address' : `holds ${listed(held)}`;
-  const troubles = [...alarms, ...(down.length > 0 ? [`down: ${listed(down)}`] : [])];
-  if (troubles.length > 0) return `${holds}; ${troubles.join('; ')}`;
+  const problems = [...alarms, ...(down.length > 0 ? [`down: ${listed(down)}`] : [])];
+  if (problems.length > 0) return `${holds}; ${problems.join('; ')}`;
   if (starting.length > 0) return `${holds}; ${listed(starting)}`;
   return `${holds}; every daemon answers`;
 }
 
-/** @throws the system's error, when the folder is full or gone */
+/**
+ * Replaces the report file atomically.
+ * @throws The system error if the directory is full or missing.
+ */
 export async function writeNodeReport(path: string, report: NodeReport): Promise<void> {
   await writeFile(`${path}.new`, JSON.stringify(report));
   await rename(`${path}.new`, path);

@@ -1,63 +1,64 @@
 /**
- * Finds a service that stays away, or comes and goes. A crash is healed in place: it costs less than a move of the addresses. One
- * that is not healed leaves callers before a node that holds an address and answers nobody (docs/adr/0037).
+ * Detects a service that stays down or flaps. A single crash is handled by a local restart, which costs less than
+ * moving the addresses. If restarts do not help, the node would hold an address without answering calls
+ * (docs/adr/0037).
  */
 import type { DaemonHealth } from './daemon-probe.js';
 
-/** Without one of them a node serves no call. */
+/** A node cannot serve calls if any of these is down. */
 const SERVICES = ['sip-engine', 'rtpengine', 'calls'] as const;
-/** Of all looks, one each second, these count. */
-const LOOKS = 30;
-/** A restart takes one look, on a busy machine up to three: two crashes within half a minute move nothing. */
-const AWAY_LOOKS_MAX = 8;
-/** A node that has just been switched on gives its services as long as their supervisor does. */
-const START_LOOKS_MAX = 60;
+/** Size of the sliding window. There is one check per second. */
+const WINDOW_CHECKS = 30;
+/** A restart spans one check, or up to three on a busy machine, so two crashes within 30 s do not cause a failover. */
+const DOWN_CHECKS_MAX = 8;
+/** After boot, services get as long to start as their supervisor allows them. */
+const STARTUP_CHECKS_MAX = 60;
 
-/** What was seen of one service so far. */
-export interface ServicePast {
+/** Health check history of one service. */
+export interface ServiceHistory {
   readonly looks: number;
-  readonly hasBeenThere: boolean;
-  /** Whether it was away, at the last looks. */
+  readonly hasBeenUp: boolean;
+  /** Whether the service was down at each recent check. */
   readonly away: readonly boolean[];
   readonly isFailing: boolean;
 }
 
-const UNSEEN: ServicePast = { looks: 0, hasBeenThere: false, away: [], isFailing: false };
+const UNSEEN: ServiceHistory = { looks: 0, hasBeenUp: false, away: [], isFailing: false };
 
-/** Once it fails it does so until it has been there at every look that counts. Pure. */
-export function nextServicePast(past: ServicePast, isAway: boolean): ServicePast {
-  const hasBeenThere = past.hasBeenThere || !isAway;
-  const counts = isAway && (hasBeenThere || past.looks >= START_LOOKS_MAX);
-  const away = [...past.away, counts].slice(-LOOKS);
+/** Adds one check to the history. A failing service stays failing until it has been up for a whole window. Pure. */
+export function nextServiceHistory(history: ServiceHistory, isDown: boolean): ServiceHistory {
+  const hasBeenUp = history.hasBeenUp || !isDown;
+  const counts = isDown && (hasBeenUp || history.looks >= STARTUP_CHECKS_MAX);
+  const away = [...history.away, counts].slice(-WINDOW_CHECKS);
   const times = away.filter(Boolean).length;
-  const isFailing = times >= AWAY_LOOKS_MAX || (past.isFailing && times > 0);
-  return { looks: past.looks + 1, hasBeenThere, away, isFailing };
+  const isFailing = times >= DOWN_CHECKS_MAX || (history.isFailing && times > 0);
+  return { looks: history.looks + 1, hasBeenUp, away, isFailing };
 }
 
-export class LastingFailure {
-  readonly #pasts = new Map<string, ServicePast>();
-  #away: string | undefined;
+export class PersistentFailureDetector {
+  readonly #histories = new Map<string, ServiceHistory>();
+  #downService: string | undefined;
 
-  /** Call at each look at the daemons. */
-  look(daemons: readonly DaemonHealth[]): void {
-    this.#away = undefined;
+  /** Records the results of one round of health checks. */
+  observe(daemons: readonly DaemonHealth[]): void {
+    this.#downService = undefined;
     for (const service of SERVICES) {
       const health = daemons.find(({ name }) => name === service);
-      // One that is there and says nothing is ended by its watchdog, or has more to do than it can.
-      const isAway = health?.state === 'down' && health.isSilent !== true;
-      const past = nextServicePast(this.#pasts.get(service) ?? UNSEEN, isAway);
-      this.#pasts.set(service, past);
-      if (isAway && past.isFailing) this.#away ??= service;
+      // An unresponsive process does not count: it is either overloaded or about to be killed by its watchdog.
+      const isDown = health?.state === 'down' && health.isSilent !== true;
+      const history = nextServiceHistory(this.#histories.get(service) ?? UNSEEN, isDown);
+      this.#histories.set(service, history);
+      if (isDown && history.isFailing) this.#downService ??= service;
     }
   }
 
-  /** The service for whose sake the addresses should go: it fails, and is away now. */
+  /** A failing service that is down now. This node should then give up its service addresses. */
   get away(): string | undefined {
-    return this.#away;
+    return this.#downService;
   }
 
-  /** The service for whose sake none should come: it may be there now. */
+  /** A failing service, which may be up at the moment. This node should then receive no service address. */
   get failing(): string | undefined {
-    return SERVICES.find((service) => this.#pasts.get(service)?.isFailing === true);
+    return SERVICES.find((service) => this.#histories.get(service)?.isFailing === true);
   }
 }

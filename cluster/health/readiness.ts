@@ -1,40 +1,46 @@
 /**
- * Whether this node may be given a service address by hand, after it was away: what speaks against it is told to the
- * partner with the facts of ownership. A death asks nobody: an ill node is better than none.
+ * Readiness: whether a planned move may give this node a service address after an outage. Any reason against it is
+ * published to the partner with the ownership records. A takeover after a node failure ignores readiness, because an
+ * unhealthy node is better than none.
  */
 import type { Clock } from '../base/clock.js';
 
-export interface FitnessOptions {
-  /** What call control has found out by a call to itself (appliance/call-control/diagnostics/self-test.ts). @throws LIVE_STATE_AWAY */
+export interface ReadinessOptions {
+  /**
+   * Reads the result of call control's self-test call (appliance/self-test.ts).
+   * @throws LIVE_STATE_AWAY
+   */
   readonly readSelfTest: () => Promise<string | undefined>;
-  /** Another machine answers for the address of this node; undefined: nobody could be asked. */
-  readonly hasTwin: () => Promise<boolean | undefined>;
-  /** Of a daemon without which no call is served, or has nothing to go on from: a sentence as `why`. */
+  /**
+   * Checks whether another machine answers for this node's address. Resolves to undefined if the check could not run.
+   */
+  readonly hasDuplicateNode: () => Promise<boolean | undefined>;
+  /** Reports a fault in a daemon that is needed to serve or resume calls, phrased like `why`. */
   readonly findFault: () => string | undefined;
   readonly clock: Clock;
 }
 
-const TWIN_EVERY_MS = 10_000;
+const DUPLICATE_CHECK_INTERVAL_MS = 10_000;
 
-export class Fitness {
-  readonly #options: FitnessOptions;
-  /** Undefined: nobody has looked. */
-  #hasTwin: boolean | undefined;
-  #lookedForTwinMs = -Infinity;
+export class Readiness {
+  readonly #options: ReadinessOptions;
+  /** Undefined until a check has completed. */
+  #hasDuplicateNode: boolean | undefined;
+  #duplicateCheckedMs = -Infinity;
   #why: string | undefined = 'it has just started';
 
-  constructor(options: FitnessOptions) {
+  constructor(options: ReadinessOptions) {
     this.#options = options;
   }
 
-  /** A sentence without its subject, which is this node; undefined: nothing speaks against it. */
+  /** Why this node is not ready, as a clause that refers to the node as "it". Undefined if the node is ready. */
   get why(): string | undefined {
     return this.#why;
   }
 
-  async look(): Promise<void> {
+  async check(): Promise<void> {
     const fault = this.#options.findFault();
-    if (await this.#findTwin()) this.#why = 'another machine answers for its address';
+    if (await this.#detectDuplicateNode()) this.#why = 'another machine answers for its address';
     else this.#why = fault ?? (await this.#selfTest());
   }
 
@@ -50,14 +56,17 @@ export class Fitness {
     }
   }
 
-  /** Whoever is alone on its address stays so: a twin that comes later has to find out. */
-  async #findTwin(): Promise<boolean> {
-    const { hasTwin, clock } = this.#options;
-    const isDue = clock.monotonicMs() - this.#lookedForTwinMs >= TWIN_EVERY_MS;
-    if (this.#hasTwin !== false && isDue) {
-      this.#lookedForTwinMs = clock.monotonicMs();
-      this.#hasTwin = await hasTwin();
+  /**
+   * Checks for a duplicate node. Once the address is found to be unique it is not checked again: a duplicate that
+   * starts later must detect the conflict itself.
+   */
+  async #detectDuplicateNode(): Promise<boolean> {
+    const { hasDuplicateNode, clock } = this.#options;
+    const isDue = clock.monotonicMs() - this.#duplicateCheckedMs >= DUPLICATE_CHECK_INTERVAL_MS;
+    if (this.#hasDuplicateNode !== false && isDue) {
+      this.#duplicateCheckedMs = clock.monotonicMs();
+      this.#hasDuplicateNode = await hasDuplicateNode();
     }
-    return this.#hasTwin === true;
+    return this.#hasDuplicateNode === true;
   }
 }

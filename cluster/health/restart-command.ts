@@ -1,14 +1,14 @@
-/** An order to restart a service of this node (firmware-config/paths/restart-commands.ts). */
+/** Requests the restart of a service on this node (firmware-config/restart-orders.ts). */
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { clusterErrors } from '../errors.js';
 
-/** Whoever carries orders out looks at once; a busy node needs its time. */
-const TAKEN_MS_MAX = 5000;
-const LOOK_MS = 50;
+/** A request is normally picked up at once; the margin is for a busy node. */
+const PICKUP_TIMEOUT_MS = 5000;
+const POLL_INTERVAL_MS = 50;
 
-export interface RestartOrders {
+export interface RestartRequestOptions {
   readonly folder: string;
   /** Services of this node that may be restarted. */
   readonly services: readonly string[];
@@ -16,12 +16,13 @@ export interface RestartOrders {
 }
 
 /**
- * Resolves when the order has been taken; the service is away for a moment from then on.
- * @throws NODE_BAD_ORDER, NODE_RESTART_FAILED: nobody took it, and nobody will
+ * Requests a restart and resolves once the request has been picked up. The service is then briefly unavailable.
+ * @throws NODE_BAD_ORDER if the service cannot be restarted on this node.
+ * @throws NODE_RESTART_FAILED if the request was not picked up in time. It is then withdrawn.
  */
-export async function orderRestart(
+export async function requestRestart(
   service: unknown,
-  { folder, services, clock }: RestartOrders,
+  { folder, services, clock }: RestartRequestOptions,
 ): Promise<void> {
   if (typeof service !== 'string' || !services.includes(service)) {
     const problem = `give a service that can be restarted here: ${services.join(', ')}`;
@@ -29,11 +30,11 @@ export async function orderRestart(
   }
   const file = `${folder}/${service}`;
   await writeFile(file, '');
-  for (let waitedMs = 0; existsSync(file); waitedMs += LOOK_MS) {
-    if (waitedMs >= TAKEN_MS_MAX) {
+  for (let waitedMs = 0; existsSync(file); waitedMs += POLL_INTERVAL_MS) {
+    if (waitedMs >= PICKUP_TIMEOUT_MS) {
       await rm(file, { force: true });
       throw clusterErrors.NODE_RESTART_FAILED({ service });
     }
-    await clock.sleep(LOOK_MS);
+    await clock.sleep(POLL_INTERVAL_MS);
   }
 }

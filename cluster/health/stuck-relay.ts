@@ -1,15 +1,18 @@
 /**
- * Finds a media relay that has stood still for too long. rtpengine 10.5.3 reads 50 packets of a socket when something new comes
- * into it. Into one that is full nothing new comes: the calls of a relay that stood still for 6 s stay silent for ever, whether it
- * goes on or not (docs/adr/0036). Started anew, it goes on with all of them within half a second.
+ * Detects an rtpengine that has stalled for too long. rtpengine 10.5.3 reads 50 packets from a socket each time a new
+ * packet arrives, and no new packet arrives in a full socket buffer. After a 6 s stall its calls therefore stay silent
+ * for good, even if the process resumes (docs/adr/0036). After a restart it restores all of them within half a second.
  */
 import type { Clock } from '../base/clock.js';
 import type { DaemonHealth } from './daemon-probe.js';
 
-/** 208 KiB hold 277 packets of 20 ms with 160 bytes of G.711, of which each takes 768 bytes: 5.5 s. */
+/**
+ * A 208 KiB socket buffer holds 277 G.711 packets (20 ms, 160 bytes of payload, 768 bytes of buffer each), or 5.5 s of
+ * audio.
+ */
 const STUCK_MS = 4000;
 
-export class StuckRelay {
+export class RelayStallDetector {
   readonly #clock: Clock;
   #answeredMs: number | undefined;
 
@@ -18,16 +21,17 @@ export class StuckRelay {
   }
 
   /**
-   * Call at each look at the daemons. That nobody has looked for so long counts as well: the whole node stood still then.
-   * @returns whether to restart it now; true once
+   * Records one round of health checks. A long gap between rounds also counts as a stall, because the whole node was
+   * stalled then.
+   * @returns Whether to restart rtpengine now. True only once per stall.
    */
-  look(daemons: readonly DaemonHealth[]): boolean {
+  observe(daemons: readonly DaemonHealth[]): boolean {
     const relay = daemons.find(({ name }) => name === 'rtpengine');
-    const isThere = relay?.state === 'up' || relay?.isSilent === true;
+    const isRunning = relay?.state === 'up' || relay?.isSilent === true;
     const nowMs = this.#clock.monotonicMs();
-    const isStuck = isThere && this.#answeredMs !== undefined && nowMs - this.#answeredMs > STUCK_MS;
-    // One that is gone is started by its supervisor, and begins anew.
-    if (!isThere || isStuck) this.#answeredMs = undefined;
+    const isStuck = isRunning && this.#answeredMs !== undefined && nowMs - this.#answeredMs > STUCK_MS;
+    // An rtpengine that has exited is restarted by its supervisor, so tracking starts again.
+    if (!isRunning || isStuck) this.#answeredMs = undefined;
     else if (relay.state === 'up') this.#answeredMs = nowMs;
     return isStuck;
   }

@@ -1,15 +1,17 @@
 /**
- * What call control knows of its calls, seats and queues, for whoever goes on with them: the process after this one,
- * and the partner, whose replica has it a millisecond later. Facts are JSON of their owner's making.
+ * Live-state records: call control's state of its calls, seats and queues. They are read by the next process after a
+ * restart, and by the partner, whose replica has them a millisecond later. Each record is JSON in a format defined by
+ * its writer.
  */
 
 /**
- * `call` by call id, `seat` by seat id, `queueEntry` by call id, `pinAttempts` by whom they are counted for, `takeover` by the
- * home of the address, `drain` and `selfTest` by this node's id.
+ * Record kinds and their keys: `call` and `queueEntry` by call ID, `seat` by seat ID, `pinAttempts` by the subject
+ * whose attempts are counted, `takeover` by the home node of the address, and `drain` and `selfTest` by this node's ID.
  */
-export type FactKind = 'call' | 'seat' | 'queueEntry' | 'pinAttempts' | 'takeover' | 'drain' | 'selfTest';
+export type LiveRecordKind =
+  'call' | 'seat' | 'queueEntry' | 'pinAttempts' | 'takeover' | 'drain' | 'selfTest';
 
-export const FACT_KINDS: readonly FactKind[] = [
+export const LIVE_RECORD_KINDS: readonly LiveRecordKind[] = [
   'call',
   'seat',
   'queueEntry',
@@ -19,24 +21,27 @@ export const FACT_KINDS: readonly FactKind[] = [
   'selfTest',
 ];
 
-/** Of the shape of all facts: raised when one changes in a way that a reader has to know. */
-export const FACTS_VERSION = 1;
+/** Format version of all records. Increment it for any change that a reader must know about. */
+export const LIVE_RECORDS_VERSION = 1;
 
-export interface LiveFactsStatus {
+export interface LiveRecordsStatus {
   readonly isReachable: boolean;
-  /** Facts that live state does not have as they are now. */
+  /** Number of records whose latest value has not been written to Redis. */
   readonly unsent: number;
 }
 
-export interface LiveFactsPort {
-  /** The newest is what counts. Never waits, never throws; while live state is away it is kept. */
-  put(kind: FactKind, id: string, fact: object): void;
-  remove(kind: FactKind, id: string): void;
+export interface LiveRecordsPort {
   /**
-   * What stands there of this node, by id; damaged ones are left out, and logged. Each has `v`, its version: the writer
-   * may be one release older or newer. Facts from before there were versions have none.
+   * Writes a record; the latest value wins. Never blocks or throws. While Redis is unavailable, the record is buffered.
+   */
+  put(kind: LiveRecordKind, id: string, record: object): void;
+  remove(kind: LiveRecordKind, id: string): void;
+  /**
+   * Reads this node's records of one kind, keyed by ID. Corrupt records are logged and skipped. Each record has its
+   * format version in `v`, because the writer may be one release older or newer. Records that predate versioning have
+   * none.
    * @throws LIVE_STATE_AWAY
    */
-  all(kind: FactKind): Promise<ReadonlyMap<string, unknown>>;
-  status(): LiveFactsStatus;
+  all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>>;
+  status(): LiveRecordsStatus;
 }

@@ -1,5 +1,5 @@
 /**
- * Whether a call waits for the partner's copy (continuity.md, rule 12). Pure.
+ * State machine that decides whether calls wait for replication to the partner (continuity.md, rule 12). Pure.
  *
  *             resumed             probed in < 10 ms
  *     away -------------> alone ---------------------> paired(0) <--- acked ---+
@@ -7,12 +7,13 @@
  *      +------- lost -----+  |                           +------------> paired(1)
  *      |                     +------------- missed ------------------------+   |
  *      +------------------------- lost (from either) --------------------------+
+ * - away: the local Redis is down, hung or rejecting writes. Calls do not wait, and changes are buffered.
+ * - alone: the local Redis accepts writes, but no partner acknowledges them in time. Calls do not wait; only probes
+ *   test the partner.
+ * - paired: the partner acknowledges writes, and calls wait for it. `misses` counts the deadlines missed since its last
+ *   timely acknowledgement.
  *
- * - away: this node's own Redis is gone, hangs or refuses to write. Nobody waits; changes are kept for it.
- * - alone: it takes writes, and no partner acknowledges them in time. Nobody waits; probes ask, never a call.
- * - paired: the partner acknowledges. Calls wait; `misses` counts deadlines that passed since its last word in time.
- *
- * One miss alone may be a pause of either machine; a third wait of the same length would delay callers for nothing.
+ * A single miss may be a pause on either machine. After two, a third wait would only delay callers.
  */
 
 export type PairState =
@@ -21,18 +22,18 @@ export type PairState =
   | { readonly name: 'paired'; readonly misses: 0 | 1 };
 
 export type PairEvent =
-  /** The own Redis does not answer, or not as it should. */
+  /** The local Redis does not respond, or responds with an error. */
   | { readonly kind: 'lost' }
-  /** The own Redis took a write. */
+  /** The local Redis accepted a write. */
   | { readonly kind: 'resumed' }
-  /** The partner acknowledged all that was asked for, in time. */
+  /** The partner acknowledged all requested writes in time. */
   | { readonly kind: 'acked' }
-  /** The time for an acknowledgement is over. */
+  /** The acknowledgement timed out. */
   | { readonly kind: 'missed' }
-  /** A probe was acknowledged after so long; undefined: it was not. */
+  /** A probe finished. `ackMs` is its acknowledgement latency, or undefined if it was not acknowledged. */
   | { readonly kind: 'probed'; readonly ackMs: number | undefined };
 
-/** A partner slower than this would bring the waits back that made it count as gone. */
+/** A slower partner would bring back the delays that caused the switch to `alone`. */
 const PROBE_ACK_MS_MAX = 10;
 
 export function nextPairState(state: PairState, event: PairEvent): PairState {
@@ -41,7 +42,7 @@ export function nextPairState(state: PairState, event: PairEvent): PairState {
     case 'away':
       return event.kind === 'resumed' ? { name: 'alone' } : state;
     case 'alone':
-      // Late words about a wait that began while paired lead nowhere: only a probe does.
+      // Ignore late results of waits that began while paired. Only a probe can restore pairing.
       return event.kind === 'probed' && isInTime(event.ackMs) ? { name: 'paired', misses: 0 } : state;
     case 'paired':
       return nextOfPaired(state, event);

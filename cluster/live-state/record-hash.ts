@@ -1,8 +1,8 @@
 /**
- * Records of a service address as one hash, a field per record. (Measured against a key per record: reading costs the
- * same, writing a third less, and one command reads or lists an address as it is at one moment, where a SCAN has to
- * look at every key of the database.) Database 0: in databases 1 and 2 rtpengine would take each write for news of a
- * call.
+ * Stores the records of a service address as one Redis hash with a field per record. Measured against one key per
+ * record, reads cost the same and writes a third less. One command also reads or lists an address atomically, whereas
+ * SCAN visits every key in the database. The hashes are in database 0, because rtpengine would treat each write in
+ * databases 1 and 2 as a call update.
  */
 import type { Client, RedisConnection } from './redis-connection.js';
 import type { RecordChange } from './unsent-records.js';
@@ -16,7 +16,7 @@ function hashOf(addressId: string): string {
   return `sip:${addressId}`;
 }
 
-/** One command for neighbours of the same address and kind: their order is the order of the changes. */
+/** Merges consecutive changes of the same address and type into one command, preserving their order. */
 function commandsOf(changes: readonly RecordChange[]): readonly string[][] {
   const commands: string[][] = [];
   let last: string[] = [];
@@ -32,8 +32,8 @@ function commandsOf(changes: readonly RecordChange[]): readonly string[][] {
 }
 
 /**
- * A pipeline of the changes and, when `waitMs` is given, a question to the replicas behind them.
- * @returns how many replicas hold it all; 0 when nobody asked
+ * Pipelines the changes, followed by a WAIT if `waitMs` is given.
+ * @returns The number of replicas that acknowledged all writes, or 0 if no WAIT was sent.
  */
 export async function runExchange(
   client: Client,
@@ -41,7 +41,7 @@ export async function runExchange(
   waitMs: number | undefined,
 ): Promise<number> {
   const writes = commandsOf(changes).map((words) => client.sendCommand(words));
-  // Behind the writes: what stands before a WAIT on its connection is what it answers for.
+  // WAIT must follow the writes: it covers only earlier commands on the same connection.
   const [held] = await Promise.all([waitMs === undefined ? 0 : client.wait(1, waitMs), ...writes]);
   return held;
 }
@@ -51,11 +51,13 @@ export async function readRecords(
   connection: RedisConnection,
   addressId: string,
 ): Promise<readonly StoredRecord[]> {
-  const fields = await connection.ask('answer for records', (client) => client.hGetAll(hashOf(addressId)));
+  const fields = await connection.request('answer for records', (client) =>
+    client.hGetAll(hashOf(addressId)),
+  );
   return Object.entries(fields).map(([key, record]) => ({ key, record }));
 }
 
 /** @throws LIVE_STATE_AWAY */
 export async function listKeys(connection: RedisConnection, addressId: string): Promise<readonly string[]> {
-  return connection.ask('list records', (client) => client.hKeys(hashOf(addressId)));
+  return connection.request('list records', (client) => client.hKeys(hashOf(addressId)));
 }

@@ -1,7 +1,7 @@
 /**
- * One connection to a Redis of this machine, which comes back by itself. A command that is not answered in time fails
- * for whoever asked; one that was sent to a Redis that hangs may still be carried out when it goes on, so whoever
- * writes says again what is true (ownership does so with every beat). None is kept while there is no connection.
+ * An automatically reconnecting connection to a local Redis. A command that times out fails for its caller, but a hung
+ * Redis may still execute it on resuming. Writers must therefore rewrite the current value (ownership does so with
+ * every heartbeat). Commands are not queued while disconnected.
  */
 import type { ConnectionOptions } from 'node:tls';
 import { createClient } from '@redis/client';
@@ -9,28 +9,28 @@ import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { clusterErrors } from '../errors.js';
 
-/** What a Redis asks of whoever connects, when it is not open to all of this machine. */
+/** Credentials for a Redis that requires authentication. */
 export interface RedisAccess {
   readonly username?: string;
   readonly password?: string;
-  /** Certificates and the like; given at all, the connection is encrypted. */
+  /** TLS options such as certificates. If present, the connection is encrypted. */
   readonly tls?: ConnectionOptions;
 }
 
-export interface RedisPlace {
+export interface RedisEndpoint {
   readonly host: string;
   readonly port: number;
 }
 
-export interface RedisConnectionOptions extends RedisPlace {
-  /** For each command, waiting for the connection included. */
+export interface RedisConnectionOptions extends RedisEndpoint {
+  /** Timeout for each command, including any wait for the connection. */
   readonly deadlineMs: number;
   readonly access?: RedisAccess;
   /** Default 0. */
   readonly database?: number;
-  /** Called at each connect, before any command is sent: it may be another Redis than before. */
+  /** Called on each connect, before any command is sent. The server may be a different Redis instance than before. */
   readonly onUp?: () => void;
-  /** Called when the connection has ended or could not be made; again and again while that lasts. */
+  /** Called when the connection is lost, and again for each failed attempt to connect. */
   readonly onDown?: () => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -39,21 +39,24 @@ export interface RedisConnectionOptions extends RedisPlace {
 const RECONNECT_MS = 100;
 
 /**
- * Never connected: `createClient` writes a class with a method for each of 400 commands, which takes 20 to 45 ms of the event
- * loop (5.9.0, measured). A duplicate has the same class and costs 0.1 ms.
+ * A template client that is never connected. `createClient` builds a class with a method for each of 400 commands,
+ * which blocks the event loop for 20 to 45 ms (measured with 5.9.0). A duplicate reuses the class and costs 0.1 ms.
  */
-const PATTERN = createClient();
+const TEMPLATE_CLIENT = createClient();
 
 export type Client = ReturnType<typeof createClient>;
 
-/** After so many questions in a row without any answer the connection is made anew: seen once after a restart of Redis. */
-const SILENCES_MAX = 3;
+/**
+ * The connection is recreated after this many consecutive timeouts. Such a dead connection was seen once after a Redis
+ * restart.
+ */
+const TIMEOUTS_MAX = 3;
 
 export class RedisConnection {
   readonly #options: RedisConnectionOptions;
   #client: Client;
   #isFailing = false;
-  #silences = 0;
+  #timeouts = 0;
   #isClosed = false;
 
   constructor(options: RedisConnectionOptions) {
@@ -61,10 +64,11 @@ export class RedisConnection {
     this.#client = this.#makeClient();
   }
 
-  /** Begins to connect, for ever. Resolves when connected or when the deadline is over; never fails. */
+  /** Starts connecting and retries indefinitely. Resolves when connected or when the deadline passes. Never rejects. */
   async open(): Promise<void> {
     const connected = this.#client.connect().catch((error: unknown) => {
-      // Only an end before the first connection comes here; while it lasts, `error` has told.
+      // This happens only if the client is closed before it first connects. The `error` handler logs connection
+      // failures.
       this.#options.log.debug({ err: error }, 'redis connection ended before it was made');
     });
     const { clock, deadlineMs } = this.#options;
@@ -83,8 +87,12 @@ export class RedisConnection {
     this.#isClosed = true;
   }
 
-  /** @param what for the error: "answer HGETALL". @throws LIVE_STATE_AWAY */
-  async ask<T>(what: string, command: (client: Client) => Promise<T>): Promise<T> {
+  /**
+   * Runs a command with a deadline.
+   * @param what Describes the command in the error message, for example "answer HGETALL".
+   * @throws LIVE_STATE_AWAY
+   */
+  async request<T>(what: string, command: (client: Client) => Promise<T>): Promise<T> {
     const { host, port, deadlineMs, clock } = this.#options;
     return new Promise((resolve, reject) => {
       const fail = (cause?: unknown): void => {
@@ -93,20 +101,20 @@ export class RedisConnection {
       };
       const timer = clock.schedule(deadlineMs, () => {
         fail();
-        this.#countSilence();
+        this.#countTimeout();
       });
       command(this.#client).then((value) => {
         timer.cancel();
-        this.#silences = 0;
+        this.#timeouts = 0;
         resolve(value);
       }, fail);
     });
   }
 
-  #countSilence(): void {
-    this.#silences += 1;
-    if (this.#silences < SILENCES_MAX || this.#isClosed) return;
-    this.#silences = 0;
+  #countTimeout(): void {
+    this.#timeouts += 1;
+    if (this.#timeouts < TIMEOUTS_MAX || this.#isClosed) return;
+    this.#timeouts = 0;
     const { log, port } = this.#options;
     log.warn({ port }, 'redis answers nothing, connecting anew');
     const silent = this.#client;
@@ -123,7 +131,7 @@ export class RedisConnection {
     const { host, port, deadlineMs, access = {}, database = 0, log } = this.#options;
     const { tls, ...credentials } = access;
     const socket = { host, port, connectTimeout: deadlineMs, reconnectStrategy: () => RECONNECT_MS };
-    const client: Client = PATTERN.duplicate({
+    const client: Client = TEMPLATE_CLIENT.duplicate({
       ...credentials,
       database,
       socket: tls === undefined ? socket : { ...tls, ...socket, tls: true },

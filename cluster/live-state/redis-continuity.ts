@@ -1,64 +1,77 @@
 /**
- * The records of a SIP engine in this node's own Redis, and the partner's read from the local replica (continuity.md,
- * rules 10 to 14). It has the shape of the engine's ContinuityPort, which this folder may not import; the contract
- * suite holds the two together.
+ * Writes the SIP engine's records to the local Redis and reads the partner's records from the local replica
+ * (continuity.md, rules 10 to 14). It matches the engine's `ContinuityPort`, which this folder may not import; the
+ * contract suite keeps the two compatible.
  *
- * Changes leave in exchanges, one under way at a time: a pipeline of writes, and behind them one WAIT if somebody asks
- * for the partner's acknowledgement. What comes meanwhile makes up the next exchange, so they grow with the load by
- * themselves, and nothing queues up inside the client.
+ * Changes are sent in exchanges, one at a time. An exchange is a pipeline of writes, followed by one WAIT if a call
+ * needs the partner's acknowledgement. Changes that arrive meanwhile form the next exchange, so batches grow with the
+ * load and nothing queues up inside the client.
  *
- * Redis reads nothing more from a connection that is blocked in WAIT. It looks at the time-out of a WAIT only ten times
- * a second, so a partner that has stopped holds the writes up by 30 to 130 ms, twice; then nobody waits any more, and
- * probes ask on a connection of their own. A longer time-out would hold writes up longer and acknowledge nothing more
- * in time; a shorter one could end before our own 30 ms.
+ * Redis reads nothing from a connection that is blocked in WAIT, and checks WAIT timeouts only ten times a second. A
+ * stopped partner therefore delays writes by 30 to 130 ms, twice. After that calls no longer wait, and probes run on a
+ * separate connection. A longer timeout would delay writes further without gaining timely acknowledgements; a shorter
+ * one could expire before the local 30 ms deadline.
  *
- * Never: throw at the engine (reading excepted), wait for an ill Redis, keep without bound what it does not take.
+ * This class never throws to the engine (except on reads), never waits for an unhealthy Redis, and never buffers
+ * without limit.
  */
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { HeldRounds, type HeldOutcome } from './held-rounds.js';
+import { AckRounds, type HeldOutcome } from './ack-rounds.js';
 import { nextPairState, type PairEvent, type PairState } from './pair-state.js';
 import { listKeys, readRecords, runExchange, type StoredRecord } from './record-hash.js';
-import { RedisConnection, type RedisAccess, type RedisPlace } from './redis-connection.js';
+import { RedisConnection, type RedisAccess, type RedisEndpoint } from './redis-connection.js';
 import { parseRedisInfo } from './redis-probe.js';
 import { UnsentRecords, type RecordChange } from './unsent-records.js';
 
 export interface RedisContinuityOptions {
-  readonly own: RedisPlace;
-  /** The local replica of the partner; absent: this node has no partner. */
-  readonly partner?: RedisPlace;
-  /** For both. */
+  readonly own: RedisEndpoint;
+  /** The local replica of the partner's Redis. Absent if this node has no partner. */
+  readonly partner?: RedisEndpoint;
+  /** Credentials for both Redis instances. */
   readonly access?: RedisAccess;
-  /** Characters kept for a Redis that is away; default 16 Mi. Beyond, all is dropped and asked for again later. */
+  /**
+   * Maximum number of characters buffered while Redis is unavailable; default 16 Mi. On overflow the buffer is dropped
+   * and all records are requested again later.
+   */
   readonly unsentSizeMax?: number;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 export interface ContinuityCounters {
-  /** Changes given to the port, and how many of them were not kept because everything will be asked for anyway. */
+  /**
+   * Number of changes submitted. `ignored` counts those that were discarded because a full resynchronisation was
+   * pending.
+   */
   readonly changes: number;
   readonly ignored: number;
   readonly exchanges: number;
-  /** Rounds of waiting that the partner acknowledged in time, and those it did not. */
+  /** Number of rounds that the partner acknowledged in time. `misses` counts the others. */
   readonly acks: number;
   readonly misses: number;
-  /** Calls that did not wait because there is no partner. */
+  /** Calls that did not wait because the node was not paired. */
   readonly unasked: number;
   readonly drops: number;
   readonly resets: number;
 }
 
-/** A healthy Redis of this machine answers in less than 1 ms; a WAIT may take 130. */
+/** A healthy local Redis responds in under 1 ms; a WAIT may take 130 ms. */
 const DEADLINE_MS = 500;
-/** A replica with 5000 records of 1 kB answers in 40 ms. */
+/** A replica returns 5000 records of 1 kB in 40 ms. */
 const READ_DEADLINE_MS = 1_000;
 const MISS_MS = 30;
-/** A change that nobody waits for: most of them come in twos and threes, and an exchange costs more than a change. */
-const GATHER_MS = 5;
+/**
+ * Batching delay for changes that no call waits for. They usually come in twos and threes, and an exchange costs more
+ * than a change.
+ */
+const BATCH_DELAY_MS = 5;
 const RESUME_MS = 100;
 const PROBE_MS = 250;
-/** So that a large exchange blocks Redis, and the end of it the next call, for some milliseconds only. */
+/**
+ * Keeps a large exchange from blocking Redis, and its completion from delaying the next call, for more than a few
+ * milliseconds.
+ */
 const EXCHANGE_SIZE_MAX = 1 << 20;
 const UNSENT_SIZE_MAX = 16 << 20;
 const PROBE_KEY = 'sip-probe';
@@ -67,17 +80,19 @@ export class RedisContinuity {
   readonly #clock: Clock;
   readonly #log: Log;
   readonly #own: RedisConnection;
-  /** To the own Redis, too: a probe blocks its connection for as long as the partner is silent. */
+  /**
+   * A second connection to the local Redis, because a probe blocks its connection while the partner does not respond.
+   */
   readonly #probing: RedisConnection;
   readonly #partner: RedisConnection | undefined;
   readonly #unsentSizeMax: number;
 
   readonly #unsent = new UnsentRecords();
-  readonly #rounds: HeldRounds;
+  readonly #rounds: AckRounds;
   #state: PairState = { name: 'away' };
-  /** Changes were dropped: what is stored is right again only after everything has been put again. */
+  /** Set when changes were dropped. The stored records are stale until all have been written again. */
   #isIncomplete = false;
-  /** Addresses of which records have been changed here; no other's records are touched by a reset. */
+  /** Addresses whose records this process has changed. A reset touches no other address. */
   readonly #addressIds = new Set<string>();
 
   #runId: string | undefined;
@@ -86,7 +101,7 @@ export class RedisContinuity {
   #isResuming = false;
   #isProbing = false;
   #isClosed = false;
-  #gatherTimer: Timer | undefined;
+  #batchTimer: Timer | undefined;
   #resumeTimer: Timer | undefined;
   #probeTimer: Timer | undefined;
 
@@ -104,21 +119,21 @@ export class RedisContinuity {
   };
 
   constructor(options: RedisContinuityOptions) {
-    const { own: ownPlace, partner, access = {}, clock, log } = options;
+    const { own: ownEndpoint, partner, access = {}, clock, log } = options;
     this.#clock = clock;
     this.#log = log;
     this.#unsentSizeMax = options.unsentSizeMax ?? UNSENT_SIZE_MAX;
     const common = { access, clock, log };
-    const own = { ...common, ...ownPlace, deadlineMs: DEADLINE_MS };
+    const own = { ...common, ...ownEndpoint, deadlineMs: DEADLINE_MS };
     this.#own = new RedisConnection({
       ...own,
       onUp: () => {
-        // Nothing is known of a Redis that has just been connected to, not even that it is the same one.
-        this.#lose();
+        // After a connect the state of Redis is unknown; it may even be a different instance.
+        this.#markUnavailable();
         void this.#resume();
       },
       onDown: () => {
-        this.#lose();
+        this.#markUnavailable();
       },
     });
     this.#probing = new RedisConnection(own);
@@ -126,7 +141,7 @@ export class RedisContinuity {
       partner === undefined
         ? undefined
         : new RedisConnection({ ...common, ...partner, deadlineMs: READ_DEADLINE_MS });
-    this.#rounds = new HeldRounds({
+    this.#rounds = new AckRounds({
       clock,
       missMs: MISS_MS,
       onAck: () => {
@@ -140,12 +155,14 @@ export class RedisContinuity {
     });
   }
 
-  /** Resolves when all are connected or their deadlines are over: they go on trying. Never fails. */
+  /** Resolves when every connection is up or has timed out; those that timed out keep retrying. Never rejects. */
   async open(): Promise<void> {
     await Promise.all([this.#own.open(), this.#probing.open(), this.#partner?.open()]);
   }
 
-  /** Sends what is gathered: the next process goes on with it. What Redis does not take now is lost. */
+  /**
+   * Flushes buffered changes for the next process, then disconnects. Changes that Redis does not accept now are lost.
+   */
   async close(): Promise<void> {
     this.#wake();
     await this.#sending;
@@ -171,12 +188,18 @@ export class RedisContinuity {
     return Promise.resolve('alone');
   }
 
-  /** What the partner wrote; nothing without a partner. @throws LIVE_STATE_AWAY */
+  /**
+   * Reads the partner's records. Returns none if there is no partner.
+   * @throws LIVE_STATE_AWAY
+   */
   async readPartner(addressId: string): Promise<readonly StoredRecord[]> {
     return this.#partner === undefined ? [] : readRecords(this.#partner, addressId);
   }
 
-  /** What this node wrote, for an engine that has been restarted. @throws LIVE_STATE_AWAY */
+  /**
+   * Reads this node's records, for an engine that has restarted.
+   * @throws LIVE_STATE_AWAY
+   */
   async readOwn(addressId: string): Promise<readonly StoredRecord[]> {
     return readRecords(this.#own, addressId);
   }
@@ -205,12 +228,13 @@ export class RedisContinuity {
     }
     this.#addressIds.add(change.addressId);
     this.#unsent.add(change);
-    // While Redis answers, no more can gather than there are records.
+    // While Redis responds, the buffer is bounded by the number of records.
     if (this.#state.name === 'away' && this.#unsent.size > this.#unsentSizeMax) this.#drop();
-    // The answer to a BYE is on its way within that time: an ended call must not come to life at the partner.
+    // Send removals at once. The response to a BYE leaves within the batching delay, and the partner must not revive an
+    // ended call.
     else if (change.record === undefined) this.#wake();
     else
-      this.#gatherTimer ??= this.#clock.schedule(GATHER_MS, () => {
+      this.#batchTimer ??= this.#clock.schedule(BATCH_DELAY_MS, () => {
         this.#wake();
       });
   }
@@ -226,42 +250,44 @@ export class RedisContinuity {
   }
 
   #wake(): void {
-    this.#gatherTimer?.cancel();
-    this.#gatherTimer = undefined;
+    this.#batchTimer?.cancel();
+    this.#batchTimer = undefined;
     if (this.#state.name !== 'away') this.#sending ??= Promise.resolve().then(() => this.#sendAll());
   }
 
   async #sendAll(): Promise<void> {
     try {
-      while (this.#state.name !== 'away' && (!this.#unsent.isEmpty || this.#rounds.isWanted)) {
+      while (this.#state.name !== 'away' && (!this.#unsent.isEmpty || this.#rounds.hasPendingRound)) {
         await this.#exchange();
       }
     } catch (error) {
-      this.#lose(error);
+      this.#markUnavailable(error);
     } finally {
       this.#sending = undefined;
     }
   }
 
-  /** @throws LIVE_STATE_AWAY; the changes are unsent again then, for some of them may have arrived or not */
+  /**
+   * @throws LIVE_STATE_AWAY. The changes then return to the buffer, because it is unknown which of them were written.
+   */
   async #exchange(): Promise<void> {
     const changes = this.#unsent.take(EXCHANGE_SIZE_MAX);
-    const asks = this.#unsent.isEmpty && this.#rounds.isWanted;
-    if (asks) this.#rounds.depart();
+    const sendsWait = this.#unsent.isEmpty && this.#rounds.hasPendingRound;
+    if (sendsWait) this.#rounds.startRound();
     this.#counters.exchanges += 1;
     try {
-      const held = await this.#own.ask('take records', (client) =>
-        runExchange(client, changes, asks ? MISS_MS : undefined),
+      const held = await this.#own.request('take records', (client) =>
+        runExchange(client, changes, sendsWait ? MISS_MS : undefined),
       );
-      if (asks) this.#rounds.arrive(held > 0);
+      if (sendsWait) this.#rounds.finishRound(held > 0);
     } catch (error) {
       this.#unsent.giveBack(changes);
       throw error;
     }
   }
 
-  /** The own Redis has failed: nobody waits for it, and it is asked again until it takes a write. */
-  #lose(error?: unknown): void {
+  /** Handles a failure of the local Redis: calls stop waiting, and Redis is retried until it accepts a write. */
+  #markUnavailable(error?: unknown): void {
     if (this.#isClosed) return;
     if (this.#state.name !== 'away') this.#log.warn({ err: error }, 'live state is away, calls do not wait');
     this.#step({ kind: 'lost' });
@@ -278,9 +304,9 @@ export class RedisContinuity {
     if (this.#isResuming || this.#isClosed || this.#state.name !== 'away') return;
     this.#isResuming = true;
     try {
-      const leftovers = await this.#greet();
+      const leftovers = await this.#handshake();
       this.#step({ kind: 'resumed' });
-      if (leftovers !== undefined) this.#startOver(leftovers);
+      if (leftovers !== undefined) this.#resync(leftovers);
       this.#wake();
     } catch (error) {
       this.#log.debug({ err: error }, 'live state is still away');
@@ -291,29 +317,32 @@ export class RedisContinuity {
   }
 
   /**
-   * Makes sure that the own Redis takes writes, and finds out whether it is the one that has what was written.
-   * @returns what is stored, when everything has to be put again
+   * Verifies that the local Redis accepts writes, and checks whether it still holds the records written earlier.
+   * @returns What is stored, if all records must be written again.
    * @throws LIVE_STATE_AWAY
    */
-  async #greet(): Promise<readonly RecordChange[] | undefined> {
-    const [info, clientId] = await this.#own.ask('take a write', (client) =>
+  async #handshake(): Promise<readonly RecordChange[] | undefined> {
+    const [info, clientId] = await this.#own.request('take a write', (client) =>
       Promise.all([client.info('server'), client.clientId(), client.set(PROBE_KEY, 'own')]),
     );
     const runId = parseRedisInfo(info).get('run_id');
     const isOther = this.#runId !== undefined && runId !== this.#runId;
-    if (!isOther) await this.#endConnectionBefore(clientId);
+    if (!isOther) await this.#killPreviousConnection(clientId);
     const leftovers = isOther || this.#isIncomplete ? await this.#readStored() : undefined;
     this.#runId = runId;
     this.#clientId = clientId;
     return leftovers;
   }
 
-  /** A Redis that hung has still to read what was sent on a connection we gave up, and it would overwrite newer. */
-  async #endConnectionBefore(clientId: number): Promise<void> {
+  /**
+   * Kills the previous connection. A Redis that was hung may still read commands from it, and they would overwrite
+   * newer records.
+   */
+  async #killPreviousConnection(clientId: number): Promise<void> {
     const before = this.#clientId;
     if (before === undefined || before === clientId) return;
     const words = ['CLIENT', 'KILL', 'ID', String(before)];
-    await this.#own.ask('end the connection before', (client) => client.sendCommand(words));
+    await this.#own.request('end the connection before', (client) => client.sendCommand(words));
   }
 
   async #readStored(): Promise<readonly RecordChange[]> {
@@ -324,13 +353,16 @@ export class RedisContinuity {
     return (await Promise.all(perAddress)).flat();
   }
 
-  /** What is stored and not put again was removed while nobody could be told: such a call must not come to life. */
-  #startOver(stored: readonly RecordChange[]): void {
+  /**
+   * Has all records written again, and removes the stored ones that are not. Those were deleted while Redis was
+   * unavailable, and their calls must not be revived.
+   */
+  #resync(stored: readonly RecordChange[]): void {
     this.#log.warn('live state has lost records, all are put again');
     this.#unsent.clear();
     this.#isIncomplete = false;
     this.#counters.resets += 1;
-    for (const listener of this.#resetListeners) this.#tell(listener);
+    for (const listener of this.#resetListeners) this.#notify(listener);
     for (const change of stored) {
       if (!this.#unsent.has(change.addressId, change.key)) this.#unsent.add(change);
     }
@@ -342,16 +374,16 @@ export class RedisContinuity {
     const { name } = this.#state;
     if (name === before) return;
     if (name !== 'paired') this.#rounds.releaseAll();
-    if (name === 'alone') this.#beAlone(before);
+    if (name === 'alone') this.#enterAlone(before);
     if (name === 'paired') this.#log.info('the partner holds the records');
     for (const listener of this.#stateListeners) {
-      this.#tell(() => {
+      this.#notify(() => {
         listener(name);
       });
     }
   }
 
-  #beAlone(before: PairState['name']): void {
+  #enterAlone(before: PairState['name']): void {
     if (before === 'paired')
       this.#log.warn('the partner does not hold the records in time, calls do not wait');
     void this.#probe();
@@ -368,11 +400,14 @@ export class RedisContinuity {
     this.#probeTimer = this.#clock.schedule(PROBE_MS, () => void this.#probe());
   }
 
-  /** @returns undefined when no replica acknowledged */
+  /**
+   * Measures the acknowledgement latency in milliseconds.
+   * @returns Undefined if no replica acknowledged.
+   */
   async #measureAck(): Promise<number | undefined> {
     const startMs = this.#clock.monotonicMs();
     try {
-      const [, held] = await this.#probing.ask('hold a probe', (client) =>
+      const [, held] = await this.#probing.request('hold a probe', (client) =>
         Promise.all([client.set(PROBE_KEY, 'pair'), client.wait(1, MISS_MS)]),
       );
       return held > 0 ? this.#clock.monotonicMs() - startMs : undefined;
@@ -382,7 +417,7 @@ export class RedisContinuity {
     }
   }
 
-  #tell(listener: () => void): void {
+  #notify(listener: () => void): void {
     try {
       listener();
     } catch (error) {

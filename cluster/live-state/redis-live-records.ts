@@ -1,19 +1,19 @@
 /**
- * Live facts in the node's own Redis, a hash for each kind. One write on its way at a time, with everything that has
- * changed meanwhile; a Redis that was away, or is another one, is told everything again (continuity rule 10).
+ * Stores live-state records in the local Redis, with one hash per kind. One write is in flight at a time, and it
+ * carries all changes since the previous one. After a reconnect, all records are written again (continuity rule 10).
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import {
-  FACTS_VERSION,
-  FACT_KINDS,
-  type FactKind,
-  type LiveFactsPort,
-  type LiveFactsStatus,
+  LIVE_RECORDS_VERSION,
+  LIVE_RECORD_KINDS,
+  type LiveRecordKind,
+  type LiveRecordsPort,
+  type LiveRecordsStatus,
 } from './live-records-port.js';
 import { RedisConnection, type RedisAccess } from './redis-connection.js';
 
-export interface RedisLiveFactsOptions {
+export interface RedisLiveRecordsOptions {
   readonly host: string;
   readonly port: number;
   readonly access?: RedisAccess;
@@ -23,44 +23,49 @@ export interface RedisLiveFactsOptions {
 
 const DEADLINE_MS = 500;
 const RETRY_MS = 200;
-/** Far below what a partner waits for; a write for each change costs more than the call (measured: 6 of 16 ms of CPU). */
-const GATHER_MS = 5;
-/** Of one write, in characters. */
+/**
+ * Batching delay, far below what the partner waits for. One write per change is expensive (measured: 6 of a call's 16
+ * ms of CPU).
+ */
+const BATCH_DELAY_MS = 5;
+/** Size limit of one write, in characters. */
 const WRITE_MAX = 256 * 1024;
 
 function keyOf(kind: string): string {
   return `facts/${kind}`;
 }
 
-interface FactName {
-  readonly kind: FactKind;
+interface RecordKey {
+  readonly kind: LiveRecordKind;
   readonly id: string;
 }
 
-interface FactRecord extends FactName {
-  /** undefined: the fact is removed. */
+interface SerialisedRecord extends RecordKey {
+  /** Undefined if the record was removed. */
   readonly record: string | undefined;
 }
 
-export class RedisLiveFacts implements LiveFactsPort {
-  readonly #options: RedisLiveFactsOptions;
+export class RedisLiveRecords implements LiveRecordsPort {
+  readonly #options: RedisLiveRecordsOptions;
   readonly #connection: RedisConnection;
-  readonly #facts = new Map<FactKind, Map<string, object>>(FACT_KINDS.map((kind) => [kind, new Map()]));
-  /** What live state does not have as it is now. */
-  readonly #unsent = new Map<string, FactName>();
+  readonly #records = new Map<LiveRecordKind, Map<string, object>>(
+    LIVE_RECORD_KINDS.map((kind) => [kind, new Map()]),
+  );
+  /** Records whose latest value has not been written to Redis. */
+  readonly #unsent = new Map<string, RecordKey>();
   #isReachable = false;
   #isHeld = false;
   #writing: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(options: RedisLiveFactsOptions) {
+  constructor(options: RedisLiveRecordsOptions) {
     this.#options = options;
     this.#connection = new RedisConnection({
       ...options,
       deadlineMs: DEADLINE_MS,
       onUp: () => {
         this.#isReachable = true;
-        this.#sayAllAgain();
+        this.#resendAll();
       },
       onDown: () => {
         this.#isReachable = false;
@@ -68,12 +73,12 @@ export class RedisLiveFacts implements LiveFactsPort {
     });
   }
 
-  /** Resolves when connected, or half a second later. */
+  /** Resolves when connected, or after 500 ms. */
   open(): Promise<void> {
     return this.#connection.open();
   }
 
-  /** Writes nothing before that: what a process before this one has left there is still to be read. */
+  /** Suspends writes until `isRead` resolves, so that the previous process's records can be read first. */
   holdUntil(isRead: Promise<unknown>): void {
     this.#isHeld = true;
     void isRead.then(() => {
@@ -82,45 +87,47 @@ export class RedisLiveFacts implements LiveFactsPort {
     });
   }
 
-  /** Writes what has changed until now, if live state takes it: the next process goes on with it. Later changes are none. */
+  /**
+   * Flushes pending changes for the next process, if Redis accepts them, and disconnects. Later changes are ignored.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#writing;
     this.#connection.close();
   }
 
-  put(kind: FactKind, id: string, fact: object): void {
+  put(kind: LiveRecordKind, id: string, value: object): void {
     if (this.#isClosed) return;
-    const known = this.#facts.get(kind);
-    if (known?.get(id) === fact) return;
-    known?.set(id, fact);
+    const known = this.#records.get(kind);
+    if (known?.get(id) === value) return;
+    known?.set(id, value);
     this.#change(kind, id);
   }
 
-  remove(kind: FactKind, id: string): void {
+  remove(kind: LiveRecordKind, id: string): void {
     if (this.#isClosed) return;
-    this.#facts.get(kind)?.delete(id);
+    this.#records.get(kind)?.delete(id);
     this.#change(kind, id);
   }
 
-  async all(kind: FactKind): Promise<ReadonlyMap<string, unknown>> {
-    const texts = await this.#connection.ask('tell its facts', (client) => client.hGetAll(keyOf(kind)));
-    const facts = new Map<string, unknown>();
+  async all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>> {
+    const texts = await this.#connection.request('tell its facts', (client) => client.hGetAll(keyOf(kind)));
+    const records = new Map<string, unknown>();
     for (const [id, text] of Object.entries(texts)) {
       try {
-        facts.set(id, JSON.parse(text));
+        records.set(id, JSON.parse(text));
       } catch {
         this.#options.log.error({ kind, id }, 'a damaged fact is left out');
       }
     }
-    return facts;
+    return records;
   }
 
-  status(): LiveFactsStatus {
+  status(): LiveRecordsStatus {
     return { isReachable: this.#isReachable, unsent: this.#unsent.size };
   }
 
-  #change(kind: FactKind, id: string): void {
+  #change(kind: LiveRecordKind, id: string): void {
     this.#unsent.set(`${kind}/${id}`, { kind, id });
     this.#wake();
   }
@@ -130,18 +137,21 @@ export class RedisLiveFacts implements LiveFactsPort {
     this.#writing ??= this.#write();
   }
 
-  #sayAllAgain(): void {
-    for (const [kind, facts] of this.#facts) for (const id of facts.keys()) this.#change(kind, id);
+  #resendAll(): void {
+    for (const [kind, records] of this.#records) for (const id of records.keys()) this.#change(kind, id);
   }
 
-  /** As many as fit into one write, each as it is now: while a call is worked on it changes several times. */
-  #take(): readonly FactRecord[] {
-    const taken: FactRecord[] = [];
+  /**
+   * Takes as many changed records as fit into one write. Each is serialised with its latest value, since a call changes
+   * several times in quick succession.
+   */
+  #take(): readonly SerialisedRecord[] {
+    const taken: SerialisedRecord[] = [];
     let size = 0;
     for (const [key, { kind, id }] of this.#unsent) {
       if (size >= WRITE_MAX) break;
-      const fact = this.#facts.get(kind)?.get(id);
-      const record = fact === undefined ? undefined : JSON.stringify({ ...fact, v: FACTS_VERSION });
+      const value = this.#records.get(kind)?.get(id);
+      const record = value === undefined ? undefined : JSON.stringify({ ...value, v: LIVE_RECORDS_VERSION });
       taken.push({ kind, id, record });
       size += record?.length ?? 0;
       this.#unsent.delete(key);
@@ -153,10 +163,10 @@ export class RedisLiveFacts implements LiveFactsPort {
   async #write(): Promise<void> {
     const { clock, log } = this.#options;
     while (this.#unsent.size > 0) {
-      await clock.sleep(GATHER_MS);
+      await clock.sleep(BATCH_DELAY_MS);
       const taken = this.#take();
       try {
-        await this.#connection.ask('store facts', (client) => {
+        await this.#connection.request('store facts', (client) => {
           const batch = client.multi();
           for (const { kind, id, record } of taken) {
             if (record === undefined) batch.hDel(keyOf(kind), id);

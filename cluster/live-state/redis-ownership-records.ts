@@ -1,41 +1,44 @@
-/** Ownership facts as one hash in the node's own Redis; the partner's is read from the local replica. */
+/** Stores ownership records as one hash in the local Redis, and reads the partner's from the local replica. */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { hasTaken, parseOwnershipFact } from '../ownership/ownership-record.js';
-import type { OwnershipFactsPort } from '../ownership/ownership-records-port.js';
-import { RedisConnection, type RedisAccess, type RedisPlace } from './redis-connection.js';
+import { hasTaken, parseOwnershipRecord } from '../ownership/ownership-record.js';
+import type { OwnershipRecordsPort } from '../ownership/ownership-records-port.js';
+import { RedisConnection, type RedisAccess, type RedisEndpoint } from './redis-connection.js';
 
 const KEY = 'ownership';
-/** Far above what a healthy Redis on this machine needs (below 1 ms), far below what a person would notice. */
+/** Far above the latency of a healthy local Redis (under 1 ms), and short enough for an operator not to notice. */
 const DEADLINE_MS = 500;
 
-export interface RedisOwnershipFactsOptions {
-  readonly own: RedisPlace;
-  /** The local replica of the partner's. */
-  readonly partner: RedisPlace;
-  /** Of another hash, for what else partners tell each other of addresses. */
+export interface RedisOwnershipRecordsOptions {
+  readonly own: RedisEndpoint;
+  /** The local replica of the partner's Redis. */
+  readonly partner: RedisEndpoint;
+  /** Key of a different hash, for other per-address data that the partners exchange. */
   readonly key?: string;
-  /** For both. */
+  /** Credentials for both Redis instances. */
   readonly access?: RedisAccess;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Of whoever only wants to know. @throws LIVE_STATE_AWAY */
-export async function readOwnershipFacts(
+/**
+ * Reads the ownership records, for processes that only observe ownership.
+ * @throws LIVE_STATE_AWAY
+ */
+export async function readOwnershipRecords(
   connection: RedisConnection,
   key = KEY,
 ): Promise<ReadonlyMap<string, string>> {
-  const record = await connection.ask('answer for ownership', (client) => client.hGetAll(key));
+  const record = await connection.request('answer for ownership', (client) => client.hGetAll(key));
   return new Map(Object.entries(record));
 }
 
-export class RedisOwnershipFacts implements OwnershipFactsPort {
+export class RedisOwnershipRecords implements OwnershipRecordsPort {
   readonly #own: RedisConnection;
   readonly #partner: RedisConnection;
   readonly #key: string;
 
-  constructor(options: RedisOwnershipFactsOptions) {
+  constructor(options: RedisOwnershipRecordsOptions) {
     const { own, partner, key = KEY, access = {}, clock, log } = options;
     this.#key = key;
     const common = { access, deadlineMs: DEADLINE_MS, clock, log };
@@ -43,7 +46,7 @@ export class RedisOwnershipFacts implements OwnershipFactsPort {
     this.#partner = new RedisConnection({ ...common, ...partner });
   }
 
-  /** Resolves when both are connected or 500 ms later: they go on trying. */
+  /** Resolves when both connections are up, or after 500 ms. They keep retrying in the background. */
   async open(): Promise<void> {
     await Promise.all([this.#own.open(), this.#partner.open()]);
   }
@@ -54,23 +57,26 @@ export class RedisOwnershipFacts implements OwnershipFactsPort {
   }
 
   readOwn(): Promise<ReadonlyMap<string, string>> {
-    return readOwnershipFacts(this.#own, this.#key);
+    return readOwnershipRecords(this.#own, this.#key);
   }
 
   readPartner(): Promise<ReadonlyMap<string, string>> {
-    return readOwnershipFacts(this.#partner, this.#key);
+    return readOwnershipRecords(this.#partner, this.#key);
   }
 
-  /** @returns homes of the addresses that the partner has taken without this node's knowledge. @throws LIVE_STATE_AWAY */
+  /**
+   * Returns the home node IDs of the addresses that the partner has taken over without this node's knowledge.
+   * @throws LIVE_STATE_AWAY
+   */
   async findTaken(): Promise<readonly string[]> {
     const [own, partner] = await Promise.all([this.readOwn(), this.readPartner()]);
     const isTaken = ([home, text]: readonly [string, string]): boolean =>
-      hasTaken(parseOwnershipFact(text), parseOwnershipFact(own.get(home)));
+      hasTaken(parseOwnershipRecord(text), parseOwnershipRecord(own.get(home)));
     return [...partner].filter(isTaken).map(([home]) => home);
   }
 
   async publish(texts: ReadonlyMap<string, string>): Promise<void> {
     const fields = Object.fromEntries(texts);
-    await this.#own.ask('store the ownership facts', (client) => client.hSet(this.#key, fields));
+    await this.#own.request('store the ownership facts', (client) => client.hSet(this.#key, fields));
   }
 }

@@ -1,6 +1,7 @@
 /**
- * What the local relay has written down of its calls for the partner's relay. Each is a key of the node's own Redis, in a
- * database of its own; the partner's relay learns of a call by the event that its change makes.
+ * Access to the call records that the local rtpengine writes for the partner's rtpengine. Each call is a key in a
+ * dedicated database of the local Redis. The partner's rtpengine learns of a call through the keyspace notification for
+ * that key.
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
@@ -11,7 +12,7 @@ export interface RelayRecordsOptions {
   readonly port: number;
   readonly database: number;
   readonly access?: RedisAccess;
-  /** The relay has written a call anew. What happens while there is no connection is not told. */
+  /** Called when rtpengine writes a call. Writes that happen while disconnected are not reported. */
   readonly onWritten?: (mediaCallId: string) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -19,10 +20,10 @@ export interface RelayRecordsOptions {
 
 const DEADLINE_MS = 500;
 /**
- * Writes the first character over itself: the record stays as it is, and its event is made again (docs/media-relay.md,
- * trap B). A record that is not there must not be made.
+ * Overwrites the first character with itself, which leaves the record unchanged but fires its notification again
+ * (docs/media-relay.md, trap B). A missing record must not be created.
  */
-const TELL_AGAIN = `
+const RENOTIFY_SCRIPT = `
 local told = 0
 for _, key in ipairs(KEYS) do
   if redis.call('EXISTS', key) == 1 then
@@ -31,15 +32,15 @@ for _, key in ipairs(KEYS) do
   end
 end
 return told`;
-const TELL_HERE = `
+const NOTIFY_LOCAL_SCRIPT = `
 if redis.call('EXISTS', KEYS[1]) == 0 then return 0 end
 redis.call('PUBLISH', ARGV[1] .. KEYS[1], 'set')
 return 1`;
 /**
- * Nothing is added to a record that the relay has written anew since, which is told again. One of the same length has the same
- * streams a few packets further, and what is added fits it.
+ * Appends only if the record's length is unchanged; a record that rtpengine has rewritten is reported again anyway. A
+ * rewrite of the same length describes the same streams a few packets later, so the addition still fits.
  */
-const COMPLETE = `
+const COMPLETE_SCRIPT = `
 if redis.call('STRLEN', KEYS[1]) ~= tonumber(ARGV[1]) then return 0 end
 redis.call('SETRANGE', KEYS[1], ARGV[1] - 1, ARGV[2] .. '}')
 return 1`;
@@ -47,7 +48,7 @@ return 1`;
 export class RelayRecords {
   readonly #database: number;
   readonly #connection: RedisConnection;
-  /** Who listens can ask nothing on the same connection. */
+  /** A separate connection, because a subscribed connection cannot run other commands. */
   readonly #listening: RedisConnection | undefined;
 
   constructor(options: RelayRecordsOptions) {
@@ -71,10 +72,10 @@ export class RelayRecords {
     const connection = new RedisConnection({
       ...options,
       deadlineMs: DEADLINE_MS,
-      // Again after each reconnect: the same listener counts once.
+      // Subscribe again after each reconnect. The same listener is registered only once.
       onUp: () => {
         connection
-          .ask('listen to the relay', (client) => client.subscribe(channel, onWritten))
+          .request('listen to the relay', (client) => client.subscribe(channel, onWritten))
           .catch((error: unknown) => {
             options.log.debug({ err: error }, 'what the relay writes is not heard yet');
           });
@@ -83,10 +84,13 @@ export class RelayRecords {
     return connection;
   }
 
-  /** @returns by media call id; those that are not there are left out @throws LIVE_STATE_AWAY */
+  /**
+   * Reads call records, keyed by media call ID. Missing records are omitted.
+   * @throws LIVE_STATE_AWAY
+   */
   async read(mediaCallIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
     if (mediaCallIds.length === 0) return new Map();
-    const records = await this.#connection.ask('tell calls of the relay', (client) =>
+    const records = await this.#connection.request('tell calls of the relay', (client) =>
       client.mGet([...mediaCallIds]),
     );
     return new Map(
@@ -98,12 +102,14 @@ export class RelayRecords {
   }
 
   /**
-   * Adds to a record what the relay has left out; the partner's relay hears of it.
-   * @param record as it was read @param more in front of its last brace @throws LIVE_STATE_AWAY
+   * Appends fields that rtpengine omitted from a record. The write notifies the partner's rtpengine.
+   * @param record The record as it was read.
+   * @param more Text to insert before the record's closing brace.
+   * @throws LIVE_STATE_AWAY
    */
   async complete(mediaCallId: string, record: string, more: string): Promise<void> {
-    await this.#connection.ask('complete a call of the relay', (client) =>
-      client.eval(COMPLETE, {
+    await this.#connection.request('complete a call of the relay', (client) =>
+      client.eval(COMPLETE_SCRIPT, {
         keys: [mediaCallId],
         arguments: [String(Buffer.byteLength(record)), more],
       }),
@@ -111,22 +117,30 @@ export class RelayRecords {
   }
 
   /**
-   * Of the local replica of the partner's records, which takes no writes: whoever listens to it is told that the call was written,
-   * and this node's relay reads it.
-   * @returns false: it is not written down @throws LIVE_STATE_AWAY
+   * Publishes a keyspace notification on the read-only local replica of the partner's records, so that this node's
+   * rtpengine reads the call.
+   * @returns False if the record does not exist.
+   * @throws LIVE_STATE_AWAY
    */
-  async tellHere(mediaCallId: string): Promise<boolean> {
-    const told = await this.#connection.ask('tell a call of the relay here', (client) =>
-      client.eval(TELL_HERE, { keys: [mediaCallId], arguments: [`__keyspace@${String(this.#database)}__:`] }),
+  async notifyLocal(mediaCallId: string): Promise<boolean> {
+    const notified = await this.#connection.request('tell a call of the relay here', (client) =>
+      client.eval(NOTIFY_LOCAL_SCRIPT, {
+        keys: [mediaCallId],
+        arguments: [`__keyspace@${String(this.#database)}__:`],
+      }),
     );
-    return told === 1;
+    return notified === 1;
   }
 
-  /** @returns how many of them are written down at all @throws LIVE_STATE_AWAY */
-  async tellAgain(mediaCallIds: readonly string[]): Promise<number> {
-    const told = await this.#connection.ask('tell calls of the relay again', (client) =>
-      client.eval(TELL_AGAIN, { keys: [...mediaCallIds] }),
+  /**
+   * Fires the keyspace notification of each call again.
+   * @returns How many of the records exist.
+   * @throws LIVE_STATE_AWAY
+   */
+  async renotify(mediaCallIds: readonly string[]): Promise<number> {
+    const notified = await this.#connection.request('tell calls of the relay again', (client) =>
+      client.eval(RENOTIFY_SCRIPT, { keys: [...mediaCallIds] }),
     );
-    return Number(told);
+    return Number(notified);
   }
 }

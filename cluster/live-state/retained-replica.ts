@@ -1,9 +1,10 @@
 /**
- * The copy of the partner's live state is all that is left of its calls when it dies. Should the partner come back empty
- * before its calls go on here, the copy would follow it and be empty too: until then this node does not say the password
- * that a new copy needs (continuity rule 11, docs/adr/0022). A link that is up stays up.
+ * Protects the local replica of the partner's live state, which is the only record of the partner's calls after it
+ * fails. If the partner restarted empty before its calls were adopted here, the replica would resynchronise and become
+ * empty too. Until the adoption, this node therefore withholds the password that a resynchronisation needs (continuity
+ * rule 11, docs/adr/0022). An established replication link is not affected.
  *
- * Never: keep it for longer than KEPT_MS_MAX, for the partner's new calls need a copy as well.
+ * The replica is never held for longer than `HOLD_TIMEOUT_MS`, because the partner's new calls need replication too.
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
@@ -14,8 +15,8 @@ export interface HeldAddress {
   readonly generation: number;
 }
 
-export interface KeptCopyOptions {
-  /** This node's own live state: call control says there what it has taken over. */
+export interface ReplicaGuardOptions {
+  /** This node's own Redis, where call control records its takeovers. */
   readonly own: RedisConnection;
   readonly copy: RedisConnection;
   readonly password: string;
@@ -23,7 +24,7 @@ export interface KeptCopyOptions {
   readonly log: Log;
 }
 
-const KEPT_MS_MAX = 30_000;
+const HOLD_TIMEOUT_MS = 30_000;
 
 function generationOf(text: string | undefined): number {
   try {
@@ -34,31 +35,35 @@ function generationOf(text: string | undefined): number {
   }
 }
 
-export class KeptCopy {
-  readonly #options: KeptCopyOptions;
+export class ReplicaGuard {
+  readonly #options: ReplicaGuardOptions;
   #sinceMs: number | undefined;
-  /** Undefined: a process before this one may have left it either way. */
+  /** Undefined at start-up, because the previous process may have left either setting. */
   #isKept: boolean | undefined;
 
-  constructor(options: KeptCopyOptions) {
+  constructor(options: ReplicaGuardOptions) {
     this.#options = options;
   }
 
-  /** @param held the partner's address, if it is here. @throws LIVE_STATE_AWAY */
-  async look(held: HeldAddress | undefined): Promise<void> {
+  /**
+   * Withholds or restores the replication password.
+   * @param held The partner's service address, if this node holds it.
+   * @throws LIVE_STATE_AWAY
+   */
+  async check(held: HeldAddress | undefined): Promise<void> {
     const { copy, password, clock, log } = this.#options;
     const isAdopted = held === undefined || (await this.#isAdopted(held));
     this.#sinceMs = isAdopted ? undefined : (this.#sinceMs ?? clock.monotonicMs());
-    const isKept = this.#sinceMs !== undefined && clock.monotonicMs() - this.#sinceMs < KEPT_MS_MAX;
-    // A copy that was restarted has the password again: said anew for as long as it counts.
+    const isKept = this.#sinceMs !== undefined && clock.monotonicMs() - this.#sinceMs < HOLD_TIMEOUT_MS;
+    // A restarted replica has its password again, so keep clearing it while the replica is held.
     if (!isKept && this.#isKept === false) return;
-    await copy.ask('keep its copy', (client) => client.configSet('masterauth', isKept ? '' : password));
+    await copy.request('keep its copy', (client) => client.configSet('masterauth', isKept ? '' : password));
     if (isKept !== this.#isKept) log.info({ isKept }, "copy of the partner's live state");
     this.#isKept = isKept;
   }
 
   async #isAdopted({ home, generation }: HeldAddress): Promise<boolean> {
-    const text = await this.#options.own.ask('say what was taken over', (client) =>
+    const text = await this.#options.own.request('say what was taken over', (client) =>
       client.hGet('facts/takeover', home),
     );
     return generationOf(text ?? undefined) >= generation;

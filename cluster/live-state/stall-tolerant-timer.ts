@@ -1,14 +1,14 @@
 /**
- * A deadline for an answer from the network. After a pause of this process (garbage collection, a busy machine) the
- * event loop runs timers first and reads sockets after that: an answer that has been here for long would count as
- * missing. A deadline that fires late is therefore given once more the time to read.
+ * A timeout for network replies that tolerates process pauses. After a pause (garbage collection, a busy machine), the
+ * event loop runs timers before it reads sockets, so a reply that arrived long ago would count as missing. A timer that
+ * fires late is therefore extended to allow for the read.
  */
 import type { Clock, Timer } from '../base/clock.js';
 
-/** What counts as late, and how long reading takes at most. */
+/** Both the threshold for a late timer and the extra time allowed for reading. */
 const LATE_MS = 10;
 
-export function schedulePatiently(clock: Clock, delayMs: number, run: () => void): Timer {
+export function scheduleReplyTimeout(clock: Clock, delayMs: number, run: () => void): Timer {
   let timer: Timer;
   const arm = (afterMs: number): void => {
     const dueMs = clock.monotonicMs() + afterMs;

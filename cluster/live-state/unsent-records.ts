@@ -1,17 +1,17 @@
 /**
- * Changes of records on their way into the live state: the newest of each record, in the order in which they were
- * last changed. So the store passes only through states in which what was written before is there too, and however
- * long it is away, no more is kept than there are records. Pure.
+ * Buffers record changes on their way to Redis. It keeps the latest change of each record, ordered by the time of that
+ * change. Redis therefore never holds a change without the earlier ones, and the buffer never has more entries than
+ * there are records, however long an outage lasts. Pure.
  */
 
 export interface RecordChange {
   readonly addressId: string;
   readonly key: string;
-  /** undefined: the record is removed. */
+  /** Undefined if the record was removed. */
   readonly record: string | undefined;
 }
 
-/** Of the text, in characters: the measure of what is kept, close to the bytes of a record in ASCII. */
+/** Size of a change in characters, which is close to its size in bytes for ASCII records. */
 function sizeOf(change: RecordChange): number {
   return change.addressId.length + change.key.length + (change.record?.length ?? 0);
 }
@@ -40,7 +40,7 @@ export class UnsentRecords {
     return this.#changes.has(idOf(addressId, key));
   }
 
-  /** Replaces an earlier change of the same record and takes its place at the end. */
+  /** Appends a change, discarding any earlier change of the same record. */
   add(change: RecordChange): void {
     const id = idOf(change.addressId, change.key);
     this.#forget(id);
@@ -48,7 +48,9 @@ export class UnsentRecords {
     this.#size += sizeOf(change);
   }
 
-  /** The oldest ones, until `sizeMax` is reached: one at least, if there is any. */
+  /**
+   * Removes and returns the oldest changes until `sizeMax` is reached. Returns at least one unless the buffer is empty.
+   */
   take(sizeMax: number): readonly RecordChange[] {
     const taken: RecordChange[] = [];
     let size = 0;
@@ -61,7 +63,9 @@ export class UnsentRecords {
     return taken;
   }
 
-  /** Puts back what was taken and has perhaps not arrived, before all others; newer changes of a record win. */
+  /**
+   * Returns changes that may not have been written to the front of the buffer. A newer change of the same record wins.
+   */
   giveBack(taken: readonly RecordChange[]): void {
     const newer = [...this.#changes.values()];
     this.clear();

@@ -1,13 +1,13 @@
 /**
- * One lasting connection between the same process of two partners: messages both ways, in order, for as long as it
- * lives. What was under way when it is cut is lost: whoever uses it says everything again when it is up.
+ * A persistent, ordered, bidirectional message link between the same process on two partner nodes. Messages in flight
+ * are lost when the link drops, so its user must resend its state when the link comes up.
  *
  *     lower id ── dials ──► higher id        TLS 1.2, ECDHE with a key that both nodes have (RFC 8442)
  *              ◄─ lines of JSON ─►
  *
- * A link over which nothing has been heard for 300 ms counts as cut, whatever TCP believes: a partner that has lost
- * its power says nothing for minutes. Must never: wait, throw at whoever sends, or grow without bound while the
- * partner reads slowly.
+ * The link counts as down after 300 ms of silence, whatever TCP reports, because TCP takes minutes to notice a partner
+ * that has lost power. The link must never block, throw to the sender, or buffer without limit when the partner reads
+ * slowly.
  */
 import { createHmac } from 'node:crypto';
 import { connect, createServer, type ConnectionOptions, type Server, type TLSSocket } from 'node:tls';
@@ -18,7 +18,7 @@ export interface NodeLinkOptions {
   readonly own: { readonly id: string; readonly address: string };
   readonly partner: { readonly id: string; readonly address: string };
   readonly port: number;
-  /** Secret of the site, at least 32 bytes; the key of the link is derived from it. */
+  /** The site secret, at least 32 bytes. The link key is derived from it. */
   readonly siteKey: Buffer;
   /** The link counts as down after three missed heartbeats. Must be equal on both nodes. Default: 100 ms. */
   readonly heartbeatIntervalMs?: number;
@@ -26,27 +26,33 @@ export interface NodeLinkOptions {
   readonly log: Log;
   readonly onUp: () => void;
   readonly onDown: () => void;
-  /** Whatever the partner sent that is an object of JSON. */
+  /** Called with each JSON object received from the partner. */
   readonly onMessage: (message: Readonly<Record<string, unknown>>) => void;
 }
 
-export const BEAT_MS = 100;
-const SILENT_BEATS_MAX = 3;
-export const SILENT_MS_MAX = SILENT_BEATS_MAX * BEAT_MS;
-const DIAL_EVERY_MS = 200;
-const DIAL_MS_MAX = 1000;
-/** What nobody waits for goes out together: each write costs both ends. Live state is told as late (ADR 16). */
-const GATHER_MS = 5;
+export const HEARTBEAT_INTERVAL_MS = 100;
+const MISSED_HEARTBEATS_MAX = 3;
+export const LINK_TIMEOUT_MS = MISSED_HEARTBEATS_MAX * HEARTBEAT_INTERVAL_MS;
+const DIAL_INTERVAL_MS = 200;
+const DIAL_TIMEOUT_MS = 1000;
+/**
+ * Batching delay for non-urgent messages, because each write costs CPU at both ends. Live state uses the same delay
+ * (ADR 16).
+ */
+const BATCH_DELAY_MS = 5;
 const LINE_MAX = 256 * 1024;
-/** A partner that does not read is as good as gone; it is told everything anew when it is back. */
+/** A partner that does not read is treated as disconnected. It receives the full state when it reconnects. */
 const UNSENT_BYTES_MAX = 8 * 1024 * 1024;
-/** Of connections between nodes, by a key that both have. With forward secrecy: one that leaks later opens no recorded one. */
+/**
+ * TLS settings for connections between nodes, using a pre-shared key. Forward secrecy protects recorded traffic if the
+ * key leaks later.
+ */
 export const LINK_TLS = {
   ciphers: 'ECDHE-PSK-CHACHA20-POLY1305',
   minVersion: 'TLSv1.2',
   maxVersion: 'TLSv1.2',
 } as const;
-const BEAT = '{}\n';
+const HEARTBEAT = '{}\n';
 
 function linkKey(siteKey: Buffer): Buffer {
   return createHmac('sha256', siteKey).update('wardline node link').digest();
@@ -59,14 +65,14 @@ export class NodeLink {
   #socket: TLSSocket | undefined;
   #isUp = false;
   /**
-   * Own beats since something was heard. Not a time: a process that has stood still itself, or had no core, finds the
-   * words of its partner in the socket only after its timers.
+   * Heartbeats sent since anything was last received. This is a count rather than a time, because a stalled or starved
+   * process runs its timers before it reads the partner's messages from the socket.
    */
-  #silentBeats = 0;
+  #missedHeartbeats = 0;
   #pending = '';
-  /** Lines that are still to be written. */
-  #gathered = '';
-  #beat: Timer | undefined;
+  /** Lines waiting to be written. */
+  #sendBuffer = '';
+  #heartbeatTimer: Timer | undefined;
   #isStopped = false;
 
   constructor(options: NodeLinkOptions) {
@@ -80,39 +86,40 @@ export class NodeLink {
 
   start(): void {
     const { own, partner } = this.#options;
-    if (own.id < partner.id) void this.#dialOnAndOn();
+    if (own.id < partner.id) void this.#dialLoop();
     else this.#listen();
-    this.#keepBeat();
+    this.#scheduleHeartbeat();
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#beat?.cancel();
+    this.#heartbeatTimer?.cancel();
     this.#server?.close();
     this.#flush();
     this.#drop('this node stops');
   }
 
   /**
-   * @param isUrgent it goes at once, behind all that was sent before
-   * @returns false when the link is down: nothing is kept for later
+   * Sends a message to the partner.
+   * @param isUrgent Flushes immediately, after all earlier messages.
+   * @returns False if the link is down. The message is then discarded.
    */
   send(message: object, isUrgent = false): boolean {
     if (!this.#isUp) return false;
-    if (this.#gathered === '' && !isUrgent)
-      this.#options.clock.schedule(GATHER_MS, () => {
+    if (this.#sendBuffer === '' && !isUrgent)
+      this.#options.clock.schedule(BATCH_DELAY_MS, () => {
         this.#flush();
       });
-    this.#gathered += `${JSON.stringify(message)}\n`;
+    this.#sendBuffer += `${JSON.stringify(message)}\n`;
     if (isUrgent) this.#flush();
     return this.#isUp;
   }
 
   #flush(): void {
     const socket = this.#socket;
-    if (socket === undefined || this.#gathered === '') return;
-    socket.write(this.#gathered);
-    this.#gathered = '';
+    if (socket === undefined || this.#sendBuffer === '') return;
+    socket.write(this.#sendBuffer);
+    this.#sendBuffer = '';
     if (socket.writableLength > UNSENT_BYTES_MAX) this.#drop('the partner does not read');
   }
 
@@ -126,24 +133,24 @@ export class NodeLink {
     server.on('secureConnection', (socket) => {
       this.#adopt(socket);
     });
-    // Whoever cannot prove who he is: his address is told, once a connection, at a level that floods no log.
+    // Log the address of a client that fails to authenticate, at debug level to avoid flooding the log.
     server.on('tlsClientError', (error, socket) => {
       log.debug({ err: error, address: socket.remoteAddress }, 'node link refused a connection');
     });
     server.on('error', (error) => {
       log.error({ err: error, port }, 'node link cannot listen, it tries again');
-      void this.#options.clock.sleep(DIAL_MS_MAX).then(() => {
+      void this.#options.clock.sleep(DIAL_TIMEOUT_MS).then(() => {
         if (!this.#isStopped) server.listen(port, own.address);
       });
     });
     server.listen(port, own.address);
   }
 
-  async #dialOnAndOn(): Promise<void> {
+  async #dialLoop(): Promise<void> {
     const { clock } = this.#options;
     while (!this.#isStopped) {
       if (this.#socket === undefined) this.#dial();
-      await clock.sleep(DIAL_EVERY_MS);
+      await clock.sleep(DIAL_INTERVAL_MS);
     }
   }
 
@@ -156,12 +163,12 @@ export class NodeLink {
       port,
       localAddress: own.address,
       pskCallback: () => ({ psk: this.#key, identity: own.id }),
-      // A key that both have proves more than a name in a certificate.
+      // The pre-shared key authenticates the peer, so there is no certificate name to check.
       checkServerIdentity: () => undefined,
     };
     const socket = connect(tlsOptions);
     this.#socket = socket;
-    const deadline = clock.schedule(DIAL_MS_MAX, () => socket.destroy());
+    const deadline = clock.schedule(DIAL_TIMEOUT_MS, () => socket.destroy());
     socket.once('secureConnect', () => {
       deadline.cancel();
       this.#adopt(socket);
@@ -175,13 +182,13 @@ export class NodeLink {
     });
   }
 
-  /** A new connection of the partner's takes the place of the old one, which it has given up. */
+  /** Switches to a new connection. It replaces any previous one, which the partner has abandoned. */
   #adopt(socket: TLSSocket): void {
     const { log, partner, onUp } = this.#options;
     if (this.#socket !== socket) this.#drop('the partner has connected anew');
     this.#socket = socket;
     this.#pending = '';
-    this.#silentBeats = 0;
+    this.#missedHeartbeats = 0;
     socket.setNoDelay(true);
     socket.setEncoding('utf8');
     socket.on('data', (chunk: string) => {
@@ -202,7 +209,7 @@ export class NodeLink {
     const { log, partner, onDown } = this.#options;
     this.#socket?.destroy();
     this.#socket = undefined;
-    this.#gathered = '';
+    this.#sendBuffer = '';
     if (!this.#isUp) return;
     this.#isUp = false;
     log.warn({ partner: partner.id, why }, 'node link is down');
@@ -210,18 +217,18 @@ export class NodeLink {
   }
 
   #read(chunk: string): void {
-    this.#silentBeats = 0;
+    this.#missedHeartbeats = 0;
     const lines = (this.#pending + chunk).split('\n');
     this.#pending = lines.pop() ?? '';
     if (this.#pending.length > LINE_MAX) {
       this.#drop('a line is too long');
       return;
     }
-    for (const line of lines) this.#take(line);
+    for (const line of lines) this.#handleLine(line);
   }
 
-  /** One message that cannot be worked on costs that message, not the link. */
-  #take(line: string): void {
+  /** Handles one line. A failure drops that message, not the link. */
+  #handleLine(line: string): void {
     const { log, onMessage } = this.#options;
     try {
       const message: unknown = JSON.parse(line);
@@ -232,16 +239,16 @@ export class NodeLink {
     }
   }
 
-  #keepBeat(): void {
+  #scheduleHeartbeat(): void {
     const { clock } = this.#options;
-    this.#beat = clock.schedule(this.#options.heartbeatIntervalMs ?? BEAT_MS, () => {
+    this.#heartbeatTimer = clock.schedule(this.#options.heartbeatIntervalMs ?? HEARTBEAT_INTERVAL_MS, () => {
       if (this.#isStopped) return;
       if (this.#isUp) {
-        if (this.#silentBeats >= SILENT_BEATS_MAX) this.#drop('nothing is heard of it');
-        else this.#socket?.write(BEAT);
-        this.#silentBeats += 1;
+        if (this.#missedHeartbeats >= MISSED_HEARTBEATS_MAX) this.#drop('nothing is heard of it');
+        else this.#socket?.write(HEARTBEAT);
+        this.#missedHeartbeats += 1;
       }
-      this.#keepBeat();
+      this.#scheduleHeartbeat();
     });
   }
 }

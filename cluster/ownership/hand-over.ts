@@ -1,30 +1,30 @@
 /**
- * A node that cannot serve calls gives its service addresses to the partner, by a planned move (docs/adr/0037).
+ * Hands the service addresses to the partner by a planned move when this node cannot serve calls (docs/adr/0037).
  *
- * Invariant: an address goes only to a partner that is there and fit. Where neither is, it stays: a node that is half ill may
- * still do something for its callers, and each move would cost them something.
+ * Invariant: an address moves only to a partner that is alive and ready. Otherwise it stays, because a partly unhealthy
+ * node may still serve some callers, and every move disturbs them.
  */
 import type { Log } from '../base/log.js';
-import type { LastingFailure } from '../health/persistent-failure.js';
+import type { PersistentFailureDetector } from '../health/persistent-failure.js';
 import type { Ownership, OwnershipStatus } from './ownership.js';
 import { DEAD_MS_MIN } from './ownership-state.js';
 
-export type HandOverView = Pick<OwnershipStatus, 'state' | 'partnerSilentMs' | 'partnerUnfit'>;
+export type HandOverView = Pick<OwnershipStatus, 'state' | 'partnerSilentMs' | 'partnerUnreadyReason'>;
 
 /**
- * Pure.
- * @param away a service without which no call is served, and that does not come back
- * @returns `nothing`: all is well, the address is not ours to give, or it is on its way
+ * Decides whether to hand over one address. Pure.
+ * @param away An essential service that stays down, if there is one.
+ * @returns `nothing` if the node is healthy, does not own the address, or is already moving it.
  */
 export function decideHandOver(
   away: string | undefined,
-  { state, partnerSilentMs = Infinity, partnerUnfit }: HandOverView,
+  { state, partnerSilentMs = Infinity, partnerUnreadyReason }: HandOverView,
 ): 'nothing' | 'keep' | 'give' {
   if (away === undefined) return 'nothing';
-  // The partner has not confirmed that we have it: it has died, or is still starting.
+  // The partner has not confirmed the ownership, so it has failed or is still starting.
   if (state === 'Taker') return 'keep';
   if (state !== 'Settled') return 'nothing';
-  return partnerSilentMs >= DEAD_MS_MIN || partnerUnfit !== undefined ? 'keep' : 'give';
+  return partnerSilentMs >= DEAD_MS_MIN || partnerUnreadyReason !== undefined ? 'keep' : 'give';
 }
 
 export interface HandOverOptions {
@@ -36,53 +36,53 @@ export interface HandOverOptions {
 export class HandOver {
   readonly #options: HandOverOptions;
   #alarms: readonly string[] = [];
-  /** Of one failure, each thing is told once. */
-  readonly #told = new Set<string>();
+  /** Messages already logged for the current failure. Each is logged once. */
+  readonly #logged = new Set<string>();
 
   constructor(options: HandOverOptions) {
     this.#options = options;
   }
 
-  /** For people: what is served by nobody. */
+  /** Operator alarms for addresses that neither node can serve. */
   get alarms(): readonly string[] {
     return this.#alarms;
   }
 
-  /** Call at each look at the daemons. */
-  look({ away, failing }: Pick<LastingFailure, 'away' | 'failing'>): void {
-    if (failing === undefined) this.#told.clear();
+  /** Call this after each round of health checks. */
+  check({ away, failing }: Pick<PersistentFailureDetector, 'away' | 'failing'>): void {
+    if (failing === undefined) this.#logged.clear();
     const alarms: string[] = [];
     for (const status of this.#options.ownership.status()) {
       const decision = decideHandOver(away, status);
       if (away === undefined || decision === 'nothing') continue;
-      const { address, partnerUnfit: why = 'it does not answer' } = status;
+      const { address, partnerUnreadyReason: why = 'it does not answer' } = status;
       const fields = { service: away, address };
       if (decision === 'keep') {
         alarms.push(`${away} stays away, and the partner cannot take ${address}: ${why}`);
-        this.#tell({ ...fields, why }, 'a service stays away, and the partner cannot take the address');
+        this.#logOnce({ ...fields, why }, 'a service stays away, and the partner cannot take the address');
       } else {
-        this.#tell(fields, 'a service stays away: the partner is given the address');
+        this.#logOnce(fields, 'a service stays away: the partner is given the address');
         void this.#give(status);
       }
     }
     this.#alarms = alarms;
   }
 
-  /** Never rejects. What fails is begun again at a later look. */
+  /** Moves one address to the partner. Never rejects; a failed move is retried after a later health check. */
   async #give({ home, address }: OwnershipStatus): Promise<void> {
     const { ownership, newMoveId, log } = this.#options;
     try {
       const how = await ownership.move(home, newMoveId(), true);
       if (how === 'moved') log.warn({ address }, 'the partner has the address');
-      else this.#tell({ address, how }, 'the partner has not taken the address, and is asked again');
+      else this.#logOnce({ address, how }, 'the partner has not taken the address, and is asked again');
     } catch (error) {
       log.debug({ err: error, address }, 'the address cannot be given away any more');
     }
   }
 
-  #tell(fields: Readonly<Record<string, string>>, message: string): void {
+  #logOnce(fields: Readonly<Record<string, string>>, message: string): void {
     const key = `${fields['address'] ?? ''} ${message}`;
-    if (!this.#told.has(key)) this.#options.log.error(fields, message);
-    this.#told.add(key);
+    if (!this.#logged.has(key)) this.#options.log.error(fields, message);
+    this.#logged.add(key);
   }
 }

@@ -1,9 +1,12 @@
-/** Whether the partner's VRRP adverts reach this node, seen without keepalived, which does not listen in FAULT. */
+/**
+ * Detects whether the partner's VRRP advertisements reach this node. keepalived cannot report this, because it does not
+ * listen in the FAULT state.
+ */
 export interface HeartbeatPort {
   /**
-   * Listens for a while, below a second.
-   * @param home node whose home address it is about
-   * @returns whether an advert of the partner for this address arrived
+   * Listens for less than a second.
+   * @param home The home node of the service address.
+   * @returns Whether an advertisement for this address arrived from the partner.
    */
   isHeard(home: string): Promise<boolean>;
 }

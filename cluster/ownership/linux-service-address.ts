@@ -1,4 +1,4 @@
-/** Service addresses by the programs of iproute2 and iputils; needs the capabilities net_admin and net_raw. */
+/** Manages service addresses with the iproute2 and iputils programs. Needs the net_admin and net_raw capabilities. */
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
@@ -7,11 +7,12 @@ import { writeProbe, type OpenConnection } from './open-connections.js';
 import type { ServiceAddressPort } from './service-address-port.js';
 
 const COMMAND_DEADLINE_MS = 2000;
-/** A move waits for it. */
-const RESET_MS_MAX = 200;
+/** Kept short because a planned move waits for the reset. */
+const RESET_TIMEOUT_MS = 200;
 /**
- * Node has no raw sockets, and each Debian has this (package perl-base). Who connects anew needs a handshake of TLS and is asked
- * for his password: 100 a second leave room for calls.
+ * Sends raw TCP segments. Node has no raw sockets, but every Debian system has Perl (package perl-base). Each peer that
+ * reconnects costs a TLS handshake and an authentication challenge, so the rate is limited to 100 a second to leave
+ * capacity for calls.
  */
 const SEND_SEGMENTS = `
   socket(my $raw, PF_INET, SOCK_RAW, 6) or die "no raw socket: $!\\n";
@@ -22,8 +23,8 @@ const SEND_SEGMENTS = `
     select(undef, undef, undef, 0.01);
   }`;
 const SEGMENT_MS_MAX = 20;
-/** Of one look at both addresses. */
-const SAME_LOOK_MS = 1;
+/** How long the interface's address list is cached: just long enough for one check of both addresses. */
+const ADDRESS_CACHE_MS = 1;
 
 export interface LinuxServiceAddressOptions {
   readonly interface: string;
@@ -49,7 +50,7 @@ export class LinuxServiceAddress implements ServiceAddressPort {
   announce(address: string): void {
     if (!this.has(address)) return;
     const { interface: name, clock, log } = this.#options;
-    // arping sends at once and then waits a second for answers that cannot come; nobody waits with it.
+    // arping sends immediately and then waits a second for replies that never come, so it is not awaited.
     runCommand(['arping', '-q', '-U', '-c', '1', '-I', name, address], { clock }).catch((error: unknown) => {
       log.warn({ err: error, address }, 'service address could not be announced');
     });
@@ -57,22 +58,24 @@ export class LinuxServiceAddress implements ServiceAddressPort {
 
   async drop(address: string): Promise<void> {
     const { interface: name } = this.#options;
-    // `flush` succeeds when there is nothing to remove, `delete` does not.
+    // `flush` succeeds when there is nothing to remove, whereas `delete` fails.
     await this.#change(['flush', 'dev', name, 'to', `${address}/32`]);
   }
 
   async resetConnections(address: string): Promise<void> {
     const { clock, log } = this.#options;
     try {
-      // Without kernel support (CONFIG_INET_DIAG_DESTROY) nothing happens, and phones notice when they speak next.
-      await runCommand(['ss', '--kill', '--tcp', 'src', address], { clock, deadlineMs: RESET_MS_MAX });
+      // Without kernel support (CONFIG_INET_DIAG_DESTROY) this does nothing, and phones notice only when they next
+      // send.
+      await runCommand(['ss', '--kill', '--tcp', 'src', address], { clock, deadlineMs: RESET_TIMEOUT_MS });
     } catch (error) {
       log.info({ err: error, address }, 'connections with a service address were not reset');
     }
   }
 
   /**
-   * Peers of connections that another node had with this address, which is here now, find out that nobody has them any more.
+   * Sends a TCP probe for each connection that another node had on this address, so that the peer learns that the
+   * connection is gone. The address must be on this node.
    * @throws COMMAND_FAILED
    */
   async probe(address: string, connections: readonly OpenConnection[]): Promise<void> {
@@ -85,8 +88,11 @@ export class LinuxServiceAddress implements ServiceAddressPort {
     await runCommand([...command], { clock, input: lines.join(''), deadlineMs });
   }
 
-  /** Whether another machine answers for this address of ours (RFC 5227 2.1.1); undefined: nobody could be asked. */
-  async hasTwin(address: string): Promise<boolean | undefined> {
+  /**
+   * Checks whether another machine answers ARP for this node's address (RFC 5227 2.1.1).
+   * @returns Undefined if the check could not run.
+   */
+  async hasDuplicateNode(address: string): Promise<boolean | undefined> {
     const { interface: name, log } = this.#options;
     try {
       await runCommand(['arping', '-q', '-D', '-c', '1', '-w', '1', '-I', name, address], this.#limits());
@@ -99,18 +105,18 @@ export class LinuxServiceAddress implements ServiceAddressPort {
   }
 
   has(address: string): boolean {
-    // Both addresses are looked at in one go, 50 times a second, and the kernel is asked once for both.
+    // Both addresses are checked together 50 times a second; one kernel query serves both.
     const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs - this.#readAtMs >= SAME_LOOK_MS) {
+    if (nowMs - this.#readAtMs >= ADDRESS_CACHE_MS) {
       this.#entries = networkInterfaces()[this.#options.interface] ?? [];
       this.#readAtMs = nowMs;
     }
     return this.#entries.some((entry) => entry.address === address);
   }
 
-  async #change(words: readonly string[]): Promise<void> {
-    await runCommand(['ip', 'address', ...words], this.#limits());
-    // Whoever has looked while the program ran may have seen what was before.
+  async #change(args: readonly string[]): Promise<void> {
+    await runCommand(['ip', 'address', ...args], this.#limits());
+    // Invalidate the cache: a read made while the command ran may be stale.
     this.#readAtMs = -Infinity;
   }
 

@@ -1,9 +1,9 @@
 /**
- * TCP connections of a service address as the kernel lists them, and the segment that shows a peer that its connection has
- * nobody at our end any more. Pure.
+ * Parses the kernel's list of TCP connections of a service address, and builds the probe segment that shows a peer that
+ * the local end of its connection is gone. Pure.
  */
 
-/** Of one connection with a service address. IPv4, as service addresses are. */
+/** One TCP connection of a service address. IPv4 only, like service addresses. */
 export interface OpenConnection {
   readonly localPort: number;
   readonly remoteAddress: string;
@@ -15,12 +15,15 @@ const ACK = 0x10;
 const HEADER_WORDS = 5;
 const TCP = 6;
 
-/** @param hex as the kernel has it in memory, on a little-endian machine */
+/** @param hex An IPv4 address in the kernel's in-memory byte order on a little-endian machine. */
 function addressOf(hex: string): string | undefined {
   return hex.length === 8 ? Buffer.from(hex, 'hex').reverse().join('.') : undefined;
 }
 
-/** @param listed of /proc/net/tcp (proc(5)); other lines are left out */
+/**
+ * Returns the established connections of one local address.
+ * @param listed The contents of /proc/net/tcp (proc(5)).
+ */
 export function readConnections(listed: string, address: string): readonly OpenConnection[] {
   const found: OpenConnection[] = [];
   for (const line of listed.split('\n')) {
@@ -44,7 +47,7 @@ export function writeConnections(connections: readonly OpenConnection[]): string
     .join(' ');
 }
 
-/** Lenient: the partner may run another release. */
+/** Parses leniently, because the partner may run a different release. */
 export function parseConnections(text: string | undefined): readonly OpenConnection[] {
   return [...(text ?? '').matchAll(/(\d{1,5})-(\d{1,3}(?:\.\d{1,3}){3}):(\d{1,5})/g)].map(
     ([, localPort, remoteAddress = '', remotePort]) => ({
@@ -62,10 +65,10 @@ function sumOfWords(bytes: Buffer): number {
 }
 
 /**
- * An ACK that fits no connection. Whoever has one answers what he has received last (RFC 9293 3.10.7.4); that answer
- * finds no connection here, and the kernel resets it.
- * @param address ours
- * @returns header without data (RFC 9293 3.1), with its checksum
+ * Builds an ACK with unacceptable sequence numbers. A peer that still has the connection replies with its own ACK
+ * (RFC 9293 3.10.7.4). That reply matches no connection here, so the kernel resets it.
+ * @param address The local service address.
+ * @returns A TCP header with its checksum and no data (RFC 9293 3.1).
  */
 export function writeProbe(
   address: string,

@@ -1,64 +1,70 @@
 /**
- * What a node tells its partner about one service address, in its own live state. Pure.
+ * The ownership record that a node publishes in its own Redis, for its partner, about one service address. Pure.
  *
- * Invariant: a fact only ever speaks of its publisher's own doing (it holds, it offers, it has prepared) and of the
- * highest generation it knows. Nobody writes the other's fact.
+ * Invariant: a record describes only its publisher's own actions (holding, offering, preparing) and the highest
+ * generation that it knows. A node never writes its partner's record.
  */
 export interface OwnershipClaim {
-  /** Highest generation that the publisher knows; 0 when it knows of none. */
+  /** The highest generation that the publisher knows, or 0 if it knows none. */
   readonly generation: number;
-  /** Who holds the address in that generation. */
+  /** The node that holds the address in that generation. */
   readonly holder: string;
   /** The publisher is VRRP master for the address. */
   readonly isHeld: boolean;
-  /** Goes up each time the publisher announced itself and then left the address to the reader, who announces itself again. */
+  /**
+   * Incremented each time the publisher announces the address and then yields it to the reader. The reader then
+   * announces it again.
+   */
   readonly yields: number;
-  /** A planned move to the partner waits for it to prepare: id of the move. */
+  /** ID of a planned move for which the publisher is waiting for the partner to prepare. */
   readonly offer?: string;
-  /** Nobody has ordered that move: the publisher cannot serve calls. */
+  /** The move was not requested by an operator: the publisher cannot serve calls. */
   readonly isUrgent?: true;
-  /** The publisher has the address on its interface for the partner's offer of this id. */
+  /** ID of the partner's offer for which the publisher has put the address on its interface. */
   readonly prepared?: string;
-  /** The publisher, who holds it, got it by a move that somebody ordered. */
+  /** The publisher holds the address as the result of a move that an operator requested. */
   readonly isPlanned?: true;
-  /** The publisher took it in this generation while it reached no majority of the site: it may be the one that was cut off. */
+  /** The publisher took the address in this generation without a quorum, so it may be the node that was cut off. */
   readonly isCutOff?: true;
-  /** The publisher holds it without a break since this earlier generation. */
+  /** The earlier generation since which the publisher has held the address without interruption. */
   readonly ownedFrom?: number;
 }
 
-/** Of the shape of a fact; whoever reads it takes any. */
+/** Format version of the record. Readers accept any version. */
 const VERSION = 1;
 
-export interface OwnershipFact extends OwnershipClaim {
-  /** Goes up as long as the publisher lives and its live state reaches the reader. */
+export interface OwnershipRecord extends OwnershipClaim {
+  /** Heartbeat counter. It advances while the publisher is alive and its live state reaches the reader. */
   readonly beat: number;
-  /** The publisher's clock at this beat; a release that did not tell it yet tells none. */
+  /** The publisher's wall clock at this heartbeat. Older releases omit it. */
   readonly wallMs?: number;
-  /** By how much the partner's clock was ahead of the publisher's when it was last heard; absent when the two agree. */
+  /**
+   * How far the partner's clock was ahead of the publisher's at the last heartbeat received. Absent if the clocks
+   * agree.
+   */
   readonly partnerAheadMs?: number;
-  /** Why nobody should move an address to the publisher now: a sentence without its subject. */
+  /** Why the publisher is not ready to receive an address, as a clause that refers to it as "it". */
   readonly unfit?: string;
-  /** The publisher was switched on and nobody has told it yet that it may do everything (cluster/site-role). */
-  readonly isIsland?: true;
+  /** The publisher is isolated: its site role has not been confirmed since it booted (cluster/standing). */
+  readonly isIsolated?: true;
 }
 
-/** The partner holds the address in a generation that whoever told `own` does not know yet. */
-export function hasTaken(partner: OwnershipFact | undefined, own: OwnershipFact | undefined): boolean {
+/** Returns whether the partner holds the address in a generation that the publisher of `own` does not know yet. */
+export function hasTaken(partner: OwnershipRecord | undefined, own: OwnershipRecord | undefined): boolean {
   return partner?.isHeld === true && partner.generation > (own?.generation ?? 0);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export function writeOwnershipFact(fact: OwnershipFact): string {
-  return JSON.stringify({ v: VERSION, ...fact });
+export function writeOwnershipRecord(record: OwnershipRecord): string {
+  return JSON.stringify({ v: VERSION, ...record });
 }
 
 /**
- * Lenient, because the partner may run another release: what is not a fact counts as nothing known.
- * @param text JSON as it stands in the partner's live state
+ * Parses leniently, because the partner may run a different release. An invalid record yields undefined.
+ * @param text The JSON stored in the partner's live state.
  */
-export function parseOwnershipFact(text: string | undefined): OwnershipFact | undefined {
+export function parseOwnershipRecord(text: string | undefined): OwnershipRecord | undefined {
   if (text === undefined) return undefined;
   let value: unknown;
   try {
@@ -68,7 +74,7 @@ export function parseOwnershipFact(text: string | undefined): OwnershipFact | un
   }
   if (typeof value !== 'object' || value === null) return undefined;
   const { generation, holder, isHeld, beat, yields, offer, prepared, ...more } = value as Fields;
-  const { wallMs, partnerAheadMs, unfit, isIsland, isPlanned, isUrgent, isCutOff, ownedFrom } = more;
+  const { wallMs, partnerAheadMs, unfit, isIsolated, isPlanned, isUrgent, isCutOff, ownedFrom } = more;
   if (typeof generation !== 'number' || !Number.isSafeInteger(generation) || generation < 0) return undefined;
   if (typeof holder !== 'string' || typeof isHeld !== 'boolean') return undefined;
   return {
@@ -82,7 +88,7 @@ export function parseOwnershipFact(text: string | undefined): OwnershipFact | un
     ...(typeof wallMs === 'number' ? { wallMs } : {}),
     ...(typeof partnerAheadMs === 'number' ? { partnerAheadMs } : {}),
     ...(typeof unfit === 'string' ? { unfit } : {}),
-    ...(isIsland === true ? { isIsland } : {}),
+    ...(isIsolated === true ? { isIsolated } : {}),
     ...(isPlanned === true ? { isPlanned } : {}),
     ...(isUrgent === true ? { isUrgent } : {}),
     ...(isCutOff === true ? { isCutOff } : {}),

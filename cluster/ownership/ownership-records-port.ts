@@ -1,12 +1,22 @@
 /**
- * Where ownership facts of the two partners are exchanged: the live state. Nothing here is waited for by whoever
- * decides about an address.
+ * Exchanges ownership records between the partners through live state. Ownership decisions never wait for these
+ * methods.
  */
-export interface OwnershipFactsPort {
-  /** By home. @throws LIVE_STATE_AWAY */
+export interface OwnershipRecordsPort {
+  /**
+   * Reads this node's records, keyed by home node ID.
+   * @throws LIVE_STATE_AWAY
+   */
   readOwn(): Promise<ReadonlyMap<string, string>>;
-  /** By home, from the local replica, which still answers when the partner is gone. @throws LIVE_STATE_AWAY */
+  /**
+   * Reads the partner's records, keyed by home node ID. They come from the local replica, which stays readable when the
+   * partner is down.
+   * @throws LIVE_STATE_AWAY
+   */
   readPartner(): Promise<ReadonlyMap<string, string>>;
-  /** By home; homes that are not named stay as they are. @throws LIVE_STATE_AWAY */
+  /**
+   * Writes records, keyed by home node ID. Other records are left unchanged.
+   * @throws LIVE_STATE_AWAY
+   */
   publish(texts: ReadonlyMap<string, string>): Promise<void>;
 }

@@ -1,6 +1,6 @@
 /**
- * Who owns one service address, as one of the two partners sees it (continuity rules 1, 2, 4, 9). Looks at levels,
- * never at edges: the same view gives the same answer however often it is asked, so nothing is lost when a message is.
+ * State machine for the ownership of one service address, as one partner sees it (continuity rules 1, 2, 4, 9). It is
+ * level-triggered: the same view always gives the same result, so a lost message does no harm.
  *
  *                   master                     partner has confirmed
  *      Other ─────────────────────► Taker ───────────────────────────► Settled ◄────────────┐
@@ -10,30 +10,33 @@
  *      │ │ └ partner offers ────┘ │  Superseded ◄────────────────────────┘               │ prepared
  *      │ │                        │     │   partner's claim, or not master               ▼
  *      │ └────────────────────────┴─────┴────────────────────────────────────────── Leaving
- *      │ master, and the partner          it goes on
+ *      │ master, and the partner          still holds
  *      └───────────────────────► Doubting ──────────► Yielding ──► Other: it is heard, or holds no longer
  *        is alive and holds         └── it does not: Taker
  *
- * - Other: the partner holds it, or nobody. keepalived: 100.
- * - Preparing: the partner wants to hand it over and our keepalived is ready to take it; it is on our interface and
- *   announced, VRRP has not moved yet. 100.
- * - Doubting: keepalived made us master although the partner is alive and says that it holds: either it lets go within
- *   milliseconds, or its adverts do not reach us. 100, so that a partner whose keepalived stood still keeps the address
- *   when it goes on.
- * - Yielding: its adverts do not reach us, so there is nothing to take (rule 4). -254 until they are heard again.
- * - Taker: we are master under a new generation, the partner has not confirmed it. 250, so that a partner that was
- *   frozen lets go at once when it thaws (with 200 against 200 both stop and nobody serves, measured). 150 as long as it
- *   does not know that its generation is the higher one: it may have been switched on at a switch that does not forward
- *   yet, and whoever serves keeps the address. 175 when it has reached no majority of the site for some seconds: then it may be the
- *   one that nobody hears, and a partner that has gone on all the time keeps the address and its calls (docs/adr/0045).
- * - Settled: we are master and the partner knows. 200.
- * - Offering: a planned move waits for the partner to put the address on its interface. 200.
- * - Leaving: we let go, so that the partner becomes master within milliseconds. -254, which is FAULT.
- * - Superseded: the partner holds a higher generation while our keepalived still thinks it is master (it hangs): we
- *   take the address off the interface ourselves. -254. Then Yielding, until the partner's adverts are heard.
+ * The number in each entry is keepalived's priority in that state; -254 is the weight that puts it into FAULT.
  *
- * Every state but Yielding falls back to Other when VRRP says that we are not master; Leaving first waits for the
- * partner's claim.
+ * - Other: the partner holds the address, or neither node does. 100.
+ * - Preparing: the partner has offered the address and the local keepalived is ready for it. The address is on the
+ *   interface and announced, but VRRP has not moved yet. 100.
+ * - Doubting: keepalived made this node master although the partner is alive and claims the address. Either the partner
+ *   releases it within milliseconds, or its advertisements are not arriving. 100, so that a partner whose keepalived
+ *   stalled keeps the address when it resumes.
+ * - Yielding: the partner's advertisements are not arriving, so no takeover is needed (rule 4). -254 until they arrive
+ *   again.
+ * - Taker: this node is master in a new generation that the partner has not confirmed. 250, so that a frozen partner
+ *   releases the address as soon as it resumes (measured: at 200 against 200 both step down and neither serves). 150
+ *   until this node knows that its generation is the higher one: it may have booted on a switch port that does not
+ *   forward yet, and the serving node must keep the address. 175 after some seconds without a quorum: this node may be
+ *   the one that is cut off, and a partner that kept serving then keeps the address and its calls (docs/adr/0045).
+ * - Settled: this node is master and the partner has confirmed it. 200.
+ * - Offering: a planned move is waiting for the partner to put the address on its interface. 200.
+ * - Leaving: this node releases the address so that the partner becomes master within milliseconds. -254.
+ * - Superseded: the partner holds a higher generation while the local keepalived is hung as master, so this node
+ *   removes the address from the interface itself. -254. Yielding follows until the partner's advertisements arrive.
+ *
+ * Every state except Yielding returns to Other when VRRP reports that this node is not master. Leaving first waits for
+ * the partner's claim.
  */
 import type { OwnershipClaim } from './ownership-record.js';
 
@@ -50,53 +53,56 @@ export type OwnershipStateName =
 
 export interface OwnershipState {
   readonly name: OwnershipStateName;
-  /** Monotonic ms of the last change of `name`. */
+  /** Monotonic time in milliseconds at which `name` last changed. */
   readonly sinceMs: number;
   readonly generation: number;
   readonly holder: string;
-  /** How often this node announced itself as master and then left the address to the partner. */
+  /** How many times this node announced itself as master and then yielded the address to the partner. */
   readonly yields: number;
-  /** The partner's `yields` after which this node has announced itself. */
+  /** The value of the partner's `yields` to which this node last responded with an announcement. */
   readonly yieldsAnswered: number;
-  /** Of the planned move in Preparing, Offering and Leaving. */
+  /** ID of the planned move, in Preparing, Offering and Leaving. */
   readonly moveId?: string;
-  /** In Taker and Settled: the partner had offered it. */
+  /** In Taker and Settled: the address was received through a requested move. */
   readonly isPlanned?: true;
-  /** The generation in which this node took it, when it holds it; later ones say only that it kept it. */
+  /**
+   * The generation in which this node took the address, while it holds it. Later generations only record that it kept
+   * the address.
+   */
   readonly ownedFrom: number;
-  /** The last generation that this node took while it was cut off; 0: none. */
+  /** The last generation that this node took while it had no quorum, or 0. */
   readonly cutOffIn: number;
 }
 
-/** What is to be seen at one moment. */
+/** The inputs of the state machine at one instant. */
 export interface OwnershipView {
-  /** keepalived's last word: this node is master for the address. */
+  /** Whether keepalived last reported this node as master for the address. */
   readonly isMaster: boolean;
-  /** keepalived hears the partner and would become master within milliseconds of its leaving. */
+  /** keepalived receives the partner's advertisements and would become master within milliseconds of its leaving. */
   readonly canTake: boolean;
-  /** undefined: the partner has said nothing since it started. */
+  /** Undefined if the partner has published nothing since it started. */
   readonly partner: OwnershipClaim | undefined;
-  /** Time since the partner's beat last went on; Infinity when it never did. */
+  /** Time since the partner's heartbeat last advanced, or Infinity if it never has. */
   readonly partnerSilentMs: number;
-  /** The partner's adverts for this address arrive; only looked at while yielding. */
+  /** Whether the partner's advertisements for this address arrive. Checked only in Yielding. */
   readonly hearsPartner: boolean;
   readonly isOnInterface: boolean;
-  /** For seconds this node has reached no majority of the site. */
+  /** This node has had no quorum for some seconds. */
   readonly isCutOff: boolean;
-  /** It has just done nothing for so long that the partner, who was there, had to take over. */
-  readonly hasStoodStill: boolean;
-  /** A person or the laboratory wants the address moved to the partner: id of the move. */
+  /** This node was recently stalled for so long that its live partner had to take over. */
+  readonly wasStalled: boolean;
+  /** ID of a move to the partner that an operator or the lab has requested. */
   readonly order?: string;
 }
 
 export type MoveEnd = 'moved' | 'notPrepared' | 'notTaken' | 'lost';
 
 export type OwnershipEffect =
-  /** Put the address on the interface, if it is not there, and announce it to the LAN. */
+  /** Put the address on the interface if it is missing, and announce it on the LAN. */
   | { readonly type: 'takeAddress' }
-  /** Announce it to the LAN, if it is on the interface: keepalived may have taken it off a moment ago. */
+  /** Announce the address on the LAN if it is on the interface; keepalived may just have removed it. */
   | { readonly type: 'announceAddress' }
-  /** Take the address off the interface, unless keepalived has become master meanwhile. */
+  /** Remove the address from the interface, unless keepalived has become master meanwhile. */
   | { readonly type: 'dropAddress' }
   | { readonly type: 'endMove'; readonly moveId: string; readonly how: MoveEnd };
 
@@ -111,20 +117,28 @@ export interface OwnershipIdentity {
 }
 
 /**
- * A partner that died has been silent for longer when keepalived reports it: three adverts of 30 ms are 90 ms. One that
- * lives tells its beat every 20 ms.
+ * Longest silence of a partner that counts as alive. A live partner sends a heartbeat every 20 ms. A failed one has
+ * been silent for 90 ms (three advertisements of 30 ms) by the time keepalived reports it.
  */
 export const ALIVE_MS_MAX = 60;
-/** For how long a partner must go on holding an address before its adverts count as lost. */
-export const DOUBT_MS_MAX = 80;
-/** A node that keeps off an address for the sake of the partner does so until that has been silent for this long. */
+/** How long the partner must keep holding an address before its advertisements count as lost. */
+export const DOUBT_TIMEOUT_MS = 80;
+/** A node that yields an address to the partner does so until the partner has been silent for this long. */
 export const DEAD_MS_MIN = 500;
-/** VRRP decides between two takers of one generation within milliseconds, unless it is what is cut. */
-const TIE_MS_MAX = 300;
-/** The partner reads an offer within 100 ms; when its keepalived has just started it first has to listen. */
-export const OFFER_MS_MAX = 4000;
-/** The partner is master 19-25 ms after our FAULT (measured); without it the address comes back to us. */
-export const LEAVE_MS_MAX = 1000;
+/**
+ * VRRP resolves a tie between two takers of one generation within milliseconds, unless VRRP traffic itself is blocked.
+ */
+const TIE_TIMEOUT_MS = 300;
+/**
+ * The partner reads an offer within 100 ms, but a keepalived that has just started must first wait out its start-up
+ * delay.
+ */
+export const OFFER_TIMEOUT_MS = 4000;
+/**
+ * The partner becomes master 19-25 ms after this node enters FAULT (measured). If it does not, the address returns to
+ * this node.
+ */
+export const LEAVE_TIMEOUT_MS = 1000;
 
 const WEIGHTS: Readonly<Record<OwnershipStateName, number>> = {
   Other: 0,
@@ -138,25 +152,25 @@ const WEIGHTS: Readonly<Record<OwnershipStateName, number>> = {
   Superseded: -254,
 };
 
-/** Of a taker whose partner may serve as well. */
+/** Weight of a taker whose partner may be serving too. */
 const DOUBTFUL_TAKER_WEIGHT = 50;
-/** Above a partner that has just been switched on, below one that has gone on. */
+/** Higher than a partner that has just booted, lower than one that kept serving. */
 const CUT_OFF_TAKER_WEIGHT = 75;
 
-/** What the track file shall hold in a state, added to keepalived's base priority of 100. */
+/** Returns the weight for the track file, which keepalived adds to its base priority of 100. */
 export function decideWeight(state: OwnershipState, partner: OwnershipClaim | undefined): number {
   if (state.name !== 'Taker') return WEIGHTS[state.name];
   if (!isAbove(state, partner)) return DOUBTFUL_TAKER_WEIGHT;
   return state.cutOffIn === state.generation ? CUT_OFF_TAKER_WEIGHT : WEIGHTS.Taker;
 }
 
-/** The partner holds it in no generation that is as high. */
+/** Returns whether the partner is known not to hold the address in the same or a higher generation. */
 function isAbove({ generation, holder }: OwnershipState, partner: OwnershipClaim | undefined): boolean {
   if (partner === undefined) return false;
   return !partner.isHeld || partner.holder === holder || partner.generation < generation;
 }
 
-/** What the partner shall know of a state. */
+/** Returns the claim to publish to the partner. */
 export function decideClaim(state: OwnershipState, view: OwnershipView): OwnershipClaim {
   const { generation, holder, name, moveId, yields, isPlanned } = state;
   const isPrepared = name === 'Preparing' && view.isOnInterface;
@@ -174,9 +188,9 @@ export function decideClaim(state: OwnershipState, view: OwnershipView): Ownersh
 }
 
 /**
- * What the interface should be like, whatever went wrong before: an effect that failed, a node service that was
- * restarted in the middle of a move, somebody's hands.
- * @returns undefined when the interface is as it should be, or when keepalived is about to change it
+ * Decides how to reconcile the interface with the state, whatever caused the difference: a failed effect, a restart of
+ * the node service during a move, or a manual change.
+ * @returns Undefined if the interface is correct or keepalived is about to change it.
  */
 export function decideRepair(state: OwnershipState, view: OwnershipView): 'take' | 'drop' | undefined {
   const { isMaster, isOnInterface } = view;
@@ -199,8 +213,9 @@ export function decideRepair(state: OwnershipState, view: OwnershipView): 'take'
 }
 
 /**
- * Where a node service begins: it may have been restarted while its node held the address, which is no takeover.
- * @param known the node's own last fact
+ * Returns the initial state. The node service may have restarted while its node held the address, which is not a
+ * takeover.
+ * @param known This node's last published record.
  */
 export function firstOwnershipState(
   identity: OwnershipIdentity,
@@ -215,7 +230,7 @@ export function firstOwnershipState(
   return { name, sinceMs: 0, generation, holder, yields, yieldsAnswered: 0, ownedFrom, cutOffIn };
 }
 
-interface Moment {
+interface StepContext {
   readonly state: OwnershipState;
   readonly view: OwnershipView;
   readonly identity: OwnershipIdentity;
@@ -223,19 +238,19 @@ interface Moment {
 }
 
 function to(
-  moment: Moment,
+  context: StepContext,
   name: OwnershipStateName,
   effects: OwnershipEffect[],
   moveId?: string,
 ): OwnershipStep {
-  const { generation, holder, yields, yieldsAnswered, ownedFrom } = moment.state;
-  // The partner has agreed.
-  const cutOffIn = name === 'Settled' ? 0 : moment.state.cutOffIn;
+  const { generation, holder, yields, yieldsAnswered, ownedFrom } = context.state;
+  // Reaching Settled means that the partner has confirmed the generation.
+  const cutOffIn = name === 'Settled' ? 0 : context.state.cutOffIn;
   const move = moveId === undefined ? {} : { moveId };
-  const planned = name === 'Settled' && moment.state.isPlanned ? { isPlanned: true as const } : {};
+  const planned = name === 'Settled' && context.state.isPlanned ? { isPlanned: true as const } : {};
   const state = {
     name,
-    sinceMs: moment.nowMs,
+    sinceMs: context.nowMs,
     generation,
     holder,
     yields,
@@ -248,81 +263,85 @@ function to(
   return { state, effects };
 }
 
-function stay({ state }: Moment): OwnershipStep {
+function stay({ state }: StepContext): OwnershipStep {
   return { state, effects: [] };
 }
 
 /**
- * The taker's first step: a generation above every one that either side knows. Who has heard nothing of the partner and only takes
- * his own again stays in his: each loss of a link would put him above a partner that serves all the time.
+ * Enters Taker with a generation above any that either node knows. A node that has heard nothing from its partner and
+ * only retakes its own address keeps its generation; otherwise every link loss would raise it above a partner that kept
+ * serving.
  */
-function take(moment: Moment, effects: OwnershipEffect[] = []): OwnershipStep {
-  const { state, view, identity, nowMs } = moment;
+function take(context: StepContext, effects: OwnershipEffect[] = []): OwnershipStep {
+  const { state, view, identity, nowMs } = context;
   const isOwnAgain = view.partner === undefined && state.generation > 0 && state.holder === identity.own;
   const known = Math.max(state.generation, view.partner?.generation ?? 0);
   const generation = isOwnAgain ? known : known + 1;
   const { yields, yieldsAnswered, cutOffIn } = state;
   const ownedFrom = isOwnAgain ? state.ownedFrom : generation;
-  const isOrdered = state.name === 'Preparing' && view.partner?.isUrgent !== true;
-  const planned = isOrdered ? { isPlanned: true as const } : {};
+  const isRequested = state.name === 'Preparing' && view.partner?.isUrgent !== true;
+  const planned = isRequested ? { isPlanned: true as const } : {};
   const taker = { name: 'Taker', sinceMs: nowMs, holder: identity.own, ...planned } as const;
   return { state: { ...taker, generation, yields, yieldsAnswered, ownedFrom, cutOffIn }, effects };
 }
 
-/** Gives up what we thought and believes the partner, when it knows a generation at least as high. */
-function adopt(moment: Moment): OwnershipState {
-  const { state, view } = moment;
+/** Adopts the partner's generation and holder if that generation is at least as high as the local one. */
+function adopt(context: StepContext): OwnershipState {
+  const { state, view } = context;
   if (view.partner === undefined || view.partner.generation < state.generation) return state;
   const { generation, holder } = view.partner;
   return { ...state, generation, holder, ownedFrom: generation };
 }
 
 /**
- * The partner was cut off when it took what this node had, and has gone on with: its claim is above ours, and nobody has called
- * there. Whoever has stood still has gone on with nothing.
+ * Returns whether to keep the address against a higher claim. This applies if the partner took it while cut off and
+ * this node kept serving, so no calls reached the partner. A node that was stalled did not keep serving.
  */
-function isToBeKept({ state, view, identity }: Moment): boolean {
-  const { partner, hasStoodStill } = view;
+function shouldKeep({ state, view, identity }: StepContext): boolean {
+  const { partner, wasStalled } = view;
   const wasOurs = state.name === 'Settled' || state.name === 'Offering';
-  return wasOurs && !hasStoodStill && partner?.isCutOff === true && partner.holder === identity.partner;
+  return wasOurs && !wasStalled && partner?.isCutOff === true && partner.holder === identity.partner;
 }
 
-/** Above the partner's claim, and without a takeover: its calls have been here all the time. */
-function keep(moment: Moment): OwnershipStep {
-  const { state, view } = moment;
+/** Raises the generation above the partner's claim. This is not a takeover, because the calls never left this node. */
+function keep(context: StepContext): OwnershipStep {
+  const { state, view } = context;
   const generation = Math.max(state.generation, (view.partner?.generation ?? 0) + 1);
   return { state: { ...state, generation }, effects: [{ type: 'announceAddress' }] };
 }
 
-function isSuperseded(moment: Moment): boolean {
-  const { state, view, identity } = moment;
+function isSuperseded(context: StepContext): boolean {
+  const { state, view, identity } = context;
   const { partner } = view;
   return (
     partner !== undefined &&
     partner.generation > state.generation &&
     partner.holder === identity.partner &&
-    !isToBeKept(moment)
+    !shouldKeep(context)
   );
 }
 
-/** Both took it in one generation and do not hear each other: one has to be the first. */
-function losesTie(moment: Moment): boolean {
-  const { state, view, identity } = moment;
-  const isTie = holdsAtPartner(moment) && view.partner?.generation === state.generation;
-  return isTie && identity.partner > identity.own && !isToBeKept(moment);
+/** Breaks the tie by node ID when both nodes took the address in the same generation and VRRP cannot decide. */
+function losesTie(context: StepContext): boolean {
+  const { state, view, identity } = context;
+  const isTie = holdsAtPartner(context) && view.partner?.generation === state.generation;
+  return isTie && identity.partner > identity.own && !shouldKeep(context);
 }
 
-function holdsAtPartner({ view, identity }: Moment): boolean {
+function holdsAtPartner({ view, identity }: StepContext): boolean {
   return view.partner?.isHeld === true && view.partner.holder === identity.partner;
 }
 
-/** Back to Other after phones may have learned the wrong node: the partner hears of it and announces itself. */
-function yieldTo(moment: Moment, name: 'Other' | 'Yielding'): OwnershipStep {
-  const state = { ...adopt(moment), yields: moment.state.yields + 1 };
-  return to({ ...moment, state }, name, []);
+/**
+ * Yields the address after phones may have learned the wrong node. Incrementing `yields` makes the partner announce the
+ * address again.
+ */
+function yieldTo(context: StepContext, name: 'Other' | 'Yielding'): OwnershipStep {
+  const state = { ...adopt(context), yields: context.state.yields + 1 };
+  return to({ ...context, state }, name, []);
 }
 
-function isConfirmed({ state, view, identity }: Moment): boolean {
+function isConfirmed({ state, view, identity }: StepContext): boolean {
   const { partner } = view;
   return (
     partner !== undefined &&
@@ -332,137 +351,143 @@ function isConfirmed({ state, view, identity }: Moment): boolean {
   );
 }
 
-function isOver({ state, nowMs }: Moment, afterMs: number): boolean {
+function hasElapsed({ state, nowMs }: StepContext, afterMs: number): boolean {
   return nowMs - state.sinceMs >= afterMs;
 }
 
-/** The partner may have put the address on its interface, and phones may send to it. */
-function staysHere(moment: Moment, how: MoveEnd): OwnershipStep {
-  return to(moment, 'Settled', [{ type: 'announceAddress' }, ...endOfMove(moment, how)]);
+/**
+ * Abandons a planned move and announces the address again, because the partner may have put it on its interface and
+ * attracted the phones' traffic.
+ */
+function abandonMove(context: StepContext, how: MoveEnd): OwnershipStep {
+  return to(context, 'Settled', [{ type: 'announceAddress' }, ...endOfMove(context, how)]);
 }
 
-/** Of a planned move that this node began; empty when it began none. */
-function endOfMove({ state }: Moment, how: MoveEnd): OwnershipEffect[] {
+/** Returns the effect that ends a planned move started by this node, or none if it started no move. */
+function endOfMove({ state }: StepContext, how: MoveEnd): OwnershipEffect[] {
   const isOurs = state.name === 'Offering' || state.name === 'Leaving';
   return isOurs && state.moveId !== undefined ? [{ type: 'endMove', moveId: state.moveId, how }] : [];
 }
 
-function whenOther(moment: Moment): OwnershipStep {
-  const { view } = moment;
-  const adopted = adopt(moment);
+function whenOther(context: StepContext): OwnershipStep {
+  const { view } = context;
+  const adopted = adopt(context);
   if (view.isMaster) {
-    const isDoubtful = holdsAtPartner(moment) && view.partnerSilentMs <= ALIVE_MS_MAX;
-    return isDoubtful ? to({ ...moment, state: adopted }, 'Doubting', []) : take(moment);
+    const isDoubtful = holdsAtPartner(context) && view.partnerSilentMs <= ALIVE_MS_MAX;
+    return isDoubtful ? to({ ...context, state: adopted }, 'Doubting', []) : take(context);
   }
   const { partner } = view;
-  if (view.canTake && partner?.offer !== undefined && holdsAtPartner(moment)) {
-    return to({ ...moment, state: adopted }, 'Preparing', [{ type: 'takeAddress' }], partner.offer);
+  if (view.canTake && partner?.offer !== undefined && holdsAtPartner(context)) {
+    return to({ ...context, state: adopted }, 'Preparing', [{ type: 'takeAddress' }], partner.offer);
   }
   return { state: adopted, effects: [] };
 }
 
-function whenDoubting(moment: Moment): OwnershipStep {
-  const { view } = moment;
-  if (!view.isMaster) return yieldTo(moment, 'Other');
-  if (!holdsAtPartner(moment) || view.partnerSilentMs > ALIVE_MS_MAX) return take(moment);
-  return isOver(moment, DOUBT_MS_MAX) ? yieldTo(moment, 'Yielding') : stay(moment);
+function whenDoubting(context: StepContext): OwnershipStep {
+  const { view } = context;
+  if (!view.isMaster) return yieldTo(context, 'Other');
+  if (!holdsAtPartner(context) || view.partnerSilentMs > ALIVE_MS_MAX) return take(context);
+  return hasElapsed(context, DOUBT_TIMEOUT_MS) ? yieldTo(context, 'Yielding') : stay(context);
 }
 
-function whenYielding(moment: Moment): OwnershipStep {
-  const { view } = moment;
-  const isPartnerServing = holdsAtPartner(moment) && view.partnerSilentMs < DEAD_MS_MIN;
-  if (isPartnerServing && !view.hearsPartner) return stay(moment);
-  return to({ ...moment, state: adopt(moment) }, 'Other', []);
+function whenYielding(context: StepContext): OwnershipStep {
+  const { view } = context;
+  const isPartnerServing = holdsAtPartner(context) && view.partnerSilentMs < DEAD_MS_MIN;
+  if (isPartnerServing && !view.hearsPartner) return stay(context);
+  return to({ ...context, state: adopt(context) }, 'Other', []);
 }
 
-function whenPreparing(moment: Moment): OwnershipStep {
-  const { state, view } = moment;
-  if (view.isMaster) return take(moment);
+function whenPreparing(context: StepContext): OwnershipStep {
+  const { state, view } = context;
+  if (view.isMaster) return take(context);
   const isWithdrawn = view.partner?.offer !== state.moveId;
-  // The partner's own limits are below this; it ends the wait when the partner has died in the middle of a move.
-  if (isWithdrawn || isOver(moment, OFFER_MS_MAX + LEAVE_MS_MAX)) {
-    return to({ ...moment, state: adopt(moment) }, 'Other', [{ type: 'dropAddress' }]);
+  // The partner's own timeouts are shorter. This one applies if the partner fails during the move.
+  if (isWithdrawn || hasElapsed(context, OFFER_TIMEOUT_MS + LEAVE_TIMEOUT_MS)) {
+    return to({ ...context, state: adopt(context) }, 'Other', [{ type: 'dropAddress' }]);
   }
-  return stay(moment);
+  return stay(context);
 }
 
-/** Settled, Offering and Taker are all master; what makes each of them stop being so is the same. */
-function whenMasterEnds(moment: Moment): OwnershipStep | undefined {
-  if (!moment.view.isMaster) {
-    return to({ ...moment, state: adopt(moment) }, 'Other', endOfMove(moment, 'lost'));
+/** Transitions shared by the master states Taker, Settled and Offering. */
+function whenMasterEnds(context: StepContext): OwnershipStep | undefined {
+  if (!context.view.isMaster) {
+    return to({ ...context, state: adopt(context) }, 'Other', endOfMove(context, 'lost'));
   }
-  if (isSuperseded(moment) || (losesTie(moment) && isOver(moment, TIE_MS_MAX))) {
-    return to(moment, 'Superseded', [{ type: 'dropAddress' }, ...endOfMove(moment, 'lost')]);
+  if (isSuperseded(context) || (losesTie(context) && hasElapsed(context, TIE_TIMEOUT_MS))) {
+    return to(context, 'Superseded', [{ type: 'dropAddress' }, ...endOfMove(context, 'lost')]);
   }
-  const { state, view } = moment;
+  const { state, view } = context;
   const isBelow = (view.partner?.generation ?? 0) >= state.generation;
-  return isBelow && isToBeKept(moment) ? keep(moment) : undefined;
+  return isBelow && shouldKeep(context) ? keep(context) : undefined;
 }
 
-function whenTaker(moment: Moment): OwnershipStep {
-  const { state, view, identity } = moment;
-  // A node service that was restarted without its memory counts from what the partner remembers of it.
-  const isForgetful = (view.partner?.generation ?? 0) > state.generation;
-  if (isForgetful && view.partner?.holder === identity.own) return take(moment);
-  // The partner may have announced itself once more before it let go: the last word must be ours.
-  return isConfirmed(moment) ? to(moment, 'Settled', [{ type: 'announceAddress' }]) : stay(moment);
+function whenTaker(context: StepContext): OwnershipStep {
+  const { state, view, identity } = context;
+  // A node service that restarted without its state continues from the generation that the partner remembers.
+  const hasLostState = (view.partner?.generation ?? 0) > state.generation;
+  if (hasLostState && view.partner?.holder === identity.own) return take(context);
+  // The partner may have announced the address once more before releasing it, so this node must announce last.
+  return isConfirmed(context) ? to(context, 'Settled', [{ type: 'announceAddress' }]) : stay(context);
 }
 
-function whenSettled(moment: Moment): OwnershipStep {
-  const { order } = moment.view;
-  return order === undefined ? stay(moment) : to(moment, 'Offering', [], order);
+function whenSettled(context: StepContext): OwnershipStep {
+  const { order } = context.view;
+  return order === undefined ? stay(context) : to(context, 'Offering', [], order);
 }
 
-function whenOffering(moment: Moment): OwnershipStep {
-  const { state, view } = moment;
-  if (view.partner?.prepared === state.moveId) return to(moment, 'Leaving', [], state.moveId);
-  if (isOver(moment, OFFER_MS_MAX)) return staysHere(moment, 'notPrepared');
-  return stay(moment);
+function whenOffering(context: StepContext): OwnershipStep {
+  const { state, view } = context;
+  if (view.partner?.prepared === state.moveId) return to(context, 'Leaving', [], state.moveId);
+  if (hasElapsed(context, OFFER_TIMEOUT_MS)) return abandonMove(context, 'notPrepared');
+  return stay(context);
 }
 
-function whenLeaving(moment: Moment): OwnershipStep {
-  const { view } = moment;
-  if (isSuperseded(moment)) {
-    return to({ ...moment, state: adopt(moment) }, 'Other', endOfMove(moment, 'moved'));
+function whenLeaving(context: StepContext): OwnershipStep {
+  const { view } = context;
+  if (isSuperseded(context)) {
+    return to({ ...context, state: adopt(context) }, 'Other', endOfMove(context, 'moved'));
   }
-  if (!isOver(moment, LEAVE_MS_MAX)) return stay(moment);
-  return view.isMaster ? staysHere(moment, 'notTaken') : to(moment, 'Other', endOfMove(moment, 'notTaken'));
+  if (!hasElapsed(context, LEAVE_TIMEOUT_MS)) return stay(context);
+  return view.isMaster
+    ? abandonMove(context, 'notTaken')
+    : to(context, 'Other', endOfMove(context, 'notTaken'));
 }
 
-function whenSuperseded(moment: Moment): OwnershipStep {
-  const { view } = moment;
-  const isClaimed = isSuperseded(moment) || losesTie(moment);
+function whenSuperseded(context: StepContext): OwnershipStep {
+  const { view } = context;
+  const isClaimed = isSuperseded(context) || losesTie(context);
   const isPartnerServing = isClaimed && view.partnerSilentMs < DEAD_MS_MIN;
-  // When its adverts are what is cut, our keepalived would be master again at once, and the two would go on for ever.
-  if (!view.isMaster) return yieldTo(moment, isPartnerServing ? 'Yielding' : 'Other');
-  // The partner has died, or started anew and claims nothing: the address must be somewhere.
-  return isPartnerServing ? stay(moment) : take(moment, [{ type: 'takeAddress' }]);
+  // If the partner's advertisements are blocked, going to Other would make keepalived master again at once, and the
+  // address would flap forever.
+  if (!view.isMaster) return yieldTo(context, isPartnerServing ? 'Yielding' : 'Other');
+  // If the partner has failed, or has restarted and claims nothing, take the address back so that it has an owner.
+  return isPartnerServing ? stay(context) : take(context, [{ type: 'takeAddress' }]);
 }
 
-function decideStep(moment: Moment): OwnershipStep {
-  switch (moment.state.name) {
+function decideStep(context: StepContext): OwnershipStep {
+  switch (context.state.name) {
     case 'Other':
-      return whenOther(moment);
+      return whenOther(context);
     case 'Preparing':
-      return whenPreparing(moment);
+      return whenPreparing(context);
     case 'Doubting':
-      return whenDoubting(moment);
+      return whenDoubting(context);
     case 'Yielding':
-      return whenYielding(moment);
+      return whenYielding(context);
     case 'Taker':
-      return whenMasterEnds(moment) ?? whenTaker(moment);
+      return whenMasterEnds(context) ?? whenTaker(context);
     case 'Settled':
-      return whenMasterEnds(moment) ?? whenSettled(moment);
+      return whenMasterEnds(context) ?? whenSettled(context);
     case 'Offering':
-      return whenMasterEnds(moment) ?? whenOffering(moment);
+      return whenMasterEnds(context) ?? whenOffering(context);
     case 'Leaving':
-      return whenLeaving(moment);
+      return whenLeaving(context);
     case 'Superseded':
-      return whenSuperseded(moment);
+      return whenSuperseded(context);
   }
 }
 
-/** Phones that listened to the partner by mistake are called back. */
+/** Announces the address again after the partner has yielded, to correct phones that learned the wrong node. */
 function answerYields(step: OwnershipStep, view: OwnershipView): OwnershipStep {
   const { state, effects } = step;
   const partnerYields = view.partner?.yields ?? 0;
@@ -474,18 +499,18 @@ function answerYields(step: OwnershipStep, view: OwnershipView): OwnershipStep {
   };
 }
 
-/** Said of the generation that it took, until it reaches a majority again or gives it away. */
-function judgeTaking(state: OwnershipState, { isCutOff, isMaster }: OwnershipView): OwnershipState {
+/** Marks the generation that this node took as cut off, until the node regains a quorum or gives up the address. */
+function markCutOff(state: OwnershipState, { isCutOff, isMaster }: OwnershipView): OwnershipState {
   return state.name === 'Taker' && isMaster ? { ...state, cutOffIn: isCutOff ? state.generation : 0 } : state;
 }
 
-/** @returns the next state and what to do; call it at every change that is seen and every 20 ms */
+/** Computes the next state and its effects. Call it on every observed change and every 20 ms. */
 export function nextOwnershipState(
   state: OwnershipState,
   view: OwnershipView,
   identity: OwnershipIdentity,
   nowMs: number,
 ): OwnershipStep {
-  const judged = judgeTaking(state, view);
+  const judged = markCutOff(state, view);
   return answerYields(decideStep({ state: judged, view, identity, nowMs }), view);
 }

@@ -1,9 +1,9 @@
 /**
- * Carries out what ownership-state.ts decides, for every service address of a pair.
+ * Executes the decisions of ownership-state.ts for every service address of a pair.
  *
- * Invariants: a decision is made from what is known at that moment and reaches keepalived's track file at once. The
- * live state is read and written beside it and never waited for, neither by a decision nor by the interface. Whatever
- * failed is made good at a later look, because looks compare what is with what shall be.
+ * Invariants: each decision uses the information available at that instant and is written to keepalived's track file
+ * immediately. Live state is read and written in the background; neither decisions nor interface changes wait for it.
+ * Every poll compares the actual state with the desired one, so a failed step is repaired by a later poll.
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import type { Clock, Timer } from '../base/clock.js';
@@ -11,12 +11,12 @@ import type { Log } from '../base/log.js';
 import { clusterErrors } from '../errors.js';
 import type { HeartbeatPort } from './heartbeat-port.js';
 import {
-  parseOwnershipFact,
-  writeOwnershipFact,
+  parseOwnershipRecord,
+  writeOwnershipRecord,
   type OwnershipClaim,
-  type OwnershipFact,
+  type OwnershipRecord,
 } from './ownership-record.js';
-import type { OwnershipFactsPort } from './ownership-records-port.js';
+import type { OwnershipRecordsPort } from './ownership-records-port.js';
 import {
   DEAD_MS_MIN,
   decideClaim,
@@ -33,27 +33,39 @@ import {
 import type { ServiceAddressPort } from './service-address-port.js';
 
 /**
- * How often the world is looked at and facts are exchanged: more often than VRRP's adverts, so that a partner that is
- * alive is known to be when its adverts are lost.
+ * Interval for polling and exchanging records. It is shorter than the VRRP advertisement interval, so that the partner
+ * is still known to be alive when its advertisements are lost.
  */
-const LOOK_INTERVAL_MS = 20;
-/** keepalived is told again so often, whether it has missed a change or somebody's hands have been at the file. */
+const POLL_INTERVAL_MS = 20;
+/** The track file is rewritten at this interval, in case keepalived missed a change or the file was edited. */
 const WEIGHT_INTERVAL_MS = 1000;
-/** keepalived changes the interface and says so a moment later; only what stays wrong for so long is repaired. */
+/**
+ * keepalived changes the interface shortly before it reports the change, so only a mismatch that lasts this long is
+ * repaired.
+ */
 const REPAIR_MS_MIN = 150;
-/** Waiting clocks, sessions and records of calls go by it. Facts are read within a fraction of that. */
-const CLOCKS_APART_MS_MAX = 2000;
-/** Between two facts, as the partner's clock and ours count; more on a busy machine costs one more look. */
+/**
+ * Maximum clock skew between the partners; queue wait times, sessions and CDRs depend on it. Records are read within a
+ * fraction of this time.
+ */
+const CLOCK_SKEW_MS_MAX = 2000;
+/**
+ * Maximum difference between the intervals that the two clocks measure between two records. Exceeding it on a busy
+ * machine costs only one more poll.
+ */
 const PACE_MS_MAX = 300;
-/** What stays the same for so long is the partner's last word. */
+/** A record that stays unchanged for this long is the partner's latest. */
 const AT_REST_MS = 200;
-/** By then the partner's claim has been read. */
-const STOOD_STILL_MS = 5000;
-/** Listening takes 300 ms. On a node without a free core, who listens may begin late, or the partner may advertise late. */
-const UNHEARD_MIN = 3;
+/** How long a stall is remembered. The partner's claim has been read by then. */
+const STALL_MEMORY_MS = 5000;
+/**
+ * Consecutive 300 ms listens without an advertisement before the path counts as lost. On a node with no free core, the
+ * listener may start late or the partner may advertise late.
+ */
+const MISSED_LISTENS_MIN = 3;
 
 export interface OwnedAddress {
-  /** Node whose home address this is. */
+  /** The home node of this address. */
   readonly home: string;
   readonly address: string;
   /** keepalived's track file. */
@@ -63,18 +75,18 @@ export interface OwnedAddress {
 export interface OwnershipOptions {
   readonly identity: OwnershipIdentity;
   readonly addresses: readonly OwnedAddress[];
-  readonly facts: OwnershipFactsPort;
+  readonly facts: OwnershipRecordsPort;
   readonly interface: ServiceAddressPort;
   readonly heartbeat: HeartbeatPort;
-  /** keepalived's last word about an address. */
+  /** Whether keepalived last reported this node as master for an address. */
   readonly isMaster: (home: string) => boolean;
-  /** Why no address should be moved here now; told to the partner. */
-  readonly whyUnfit: () => string | undefined;
-  /** Told to the partner: an island cannot tell another that it is none. */
-  readonly isIsland: () => boolean;
-  /** For seconds the store has had no leader here: this node reaches no majority of the site. */
+  /** Returns why this node is not ready to receive an address. Published to the partner. */
+  readonly whyUnready: () => string | undefined;
+  /** Published to the partner, because one isolated node cannot vouch for another. */
+  readonly isIsolated: () => boolean;
+  /** Whether the local store has had no leader for some seconds, meaning that this node has no quorum. */
   readonly isCutOff: () => boolean;
-  /** keepalived has listened for long enough to take the address the moment its owner leaves. */
+  /** Whether keepalived has listened long enough to take the address as soon as its owner leaves. */
   readonly canTake: (home: string) => boolean;
   readonly clock: Clock;
   readonly log: Log;
@@ -88,12 +100,15 @@ export interface OwnershipStatus {
   readonly holder: string;
   readonly isMaster: boolean;
   readonly isOnInterface: boolean;
-  /** This node keeps off it because the partner, who lives, has not been heard for a second. */
+  /**
+   * This node is yielding the address because the partner is alive but its advertisements have not arrived for a
+   * second.
+   */
   readonly isPathLost: boolean;
-  /** Time since the partner's facts last went on; absent when they never did. */
+  /** Time since the partner's heartbeat last advanced. Absent if it never has. */
   readonly partnerSilentMs?: number;
-  /** Why the partner should not be given it; absent when nothing speaks against it. */
-  readonly partnerUnfit?: string;
+  /** Why the partner is not ready to receive the address. Absent if it is ready. */
+  readonly partnerUnreadyReason?: string;
 }
 
 interface Move {
@@ -102,16 +117,17 @@ interface Move {
   readonly end: (how: MoveEnd) => void;
 }
 
-interface ReadFact {
-  readonly fact: OwnershipFact | undefined;
+interface RecordReading {
+  readonly fact: OwnershipRecord | undefined;
   readonly readMs: number;
 }
 
 /**
- * When a link is back, the copy of the partner's live state goes through all that was written there meanwhile, and says what was true
- * then: that the partner took an address, and not yet that it had been cut off. What it says now follows at the pace of time.
+ * Detects a stale record. When the link recovers, the replica replays the partner's backlog and shows outdated records,
+ * for example that the partner took an address but not yet that it was cut off. The timestamps of current records
+ * advance at the same pace as the local clock.
  */
-function isOfThePast(before: ReadFact, read: ReadFact): boolean {
+function isStale(before: RecordReading, read: RecordReading): boolean {
   const [from, to] = [before.fact?.wallMs, read.fact?.wallMs];
   if (from === undefined || to === undefined) return false;
   return Math.abs(to - from - (read.readMs - before.readMs)) > PACE_MS_MAX;
@@ -124,23 +140,23 @@ class AddressOwnership {
   #weight: number | undefined;
   #weightMs = -Infinity;
   #isWeightFailing = false;
-  #isParting = false;
-  #partner: OwnershipFact | undefined;
-  /** What was read last of the partner, which need not be what it says now. */
-  #read: ReadFact = { fact: undefined, readMs: -Infinity };
-  #partnerBeatMs = -Infinity;
-  #stoodStillMs = -Infinity;
-  /** By how much its clock is ahead of ours. */
+  #isResettingConnections = false;
+  #partner: OwnershipRecord | undefined;
+  /** The last record read from the partner, which may be stale. */
+  #read: RecordReading = { fact: undefined, readMs: -Infinity };
+  #partnerHeartbeatMs = -Infinity;
+  #stalledAtMs = -Infinity;
+  /** How far the partner's clock is ahead of the local one. */
   #partnerAheadMs = 0;
   #move: Move | undefined;
-  /** What is done to the interface, one after the other. */
+  /** Serialises changes to the interface. */
   #work: Promise<void> = Promise.resolve();
   #workCount = 0;
-  /** Since when the interface has not been what it should be. */
+  /** When the interface started to differ from the desired state. */
   #wrongSinceMs: number | undefined;
   #isListening = false;
   #hearsPartner = false;
-  #unheardInARow = 0;
+  #missedListens = 0;
   #isPathLost = false;
 
   constructor(address: OwnedAddress, options: OwnershipOptions) {
@@ -149,44 +165,44 @@ class AddressOwnership {
     this.#state = firstOwnershipState(options.identity, undefined, options.isMaster(address.home));
   }
 
-  /** What this node had published before it was restarted; nothing is published before it is known. */
-  remember(fact: OwnershipFact | undefined): void {
+  /** Restores the record that this node published before the restart. Nothing is published until it has been read. */
+  remember(fact: OwnershipRecord | undefined): void {
     const { identity, isMaster } = this.#options;
     if (fact === undefined || fact.generation <= this.#state.generation) return;
     const known = firstOwnershipState(identity, fact, isMaster(this.address.home));
-    // Taken already, in ignorance of a higher generation: above it then.
+    // If the address was already taken without knowledge of the higher generation, move above that generation.
     const hasTaken = this.#state.holder === identity.own && known.name === 'Other';
     this.#state = hasTaken ? { ...this.#state, generation: fact.generation + 1 } : known;
   }
 
-  setPartner(fact: OwnershipFact | undefined): void {
+  setPartner(fact: OwnershipRecord | undefined): void {
     const { clock } = this.#options;
     const [before, read] = [this.#read, { fact, readMs: clock.monotonicMs() }];
     const isNew = fact?.beat !== before.fact?.beat;
     if (isNew) {
       this.#read = read;
-      // The first beat that is read may be the last that a dead partner told.
-      if (fact !== undefined && before.fact !== undefined) this.#partnerBeatMs = read.readMs;
+      // The first heartbeat read proves nothing: it may be the last one of a failed partner.
+      if (fact !== undefined && before.fact !== undefined) this.#partnerHeartbeatMs = read.readMs;
     }
-    if (isNew ? isOfThePast(before, read) : read.readMs - before.readMs < AT_REST_MS) return;
+    if (isNew ? isStale(before, read) : read.readMs - before.readMs < AT_REST_MS) return;
     if (isNew) this.#partnerAheadMs = fact?.wallMs === undefined ? 0 : fact.wallMs - clock.wallMs();
     this.#partner = fact;
   }
 
-  /** This process has looked at nothing for so long: that says nothing of the partner. */
-  excuse(pauseMs: number): void {
+  /** Accounts for a pause of this process, which must not count as silence of the partner. */
+  discountPause(pauseMs: number): void {
     const nowMs = this.#options.clock.monotonicMs();
-    // A partner that was silent before did not take over because of the pause.
-    const wasPartnerThere = nowMs - pauseMs - this.#partnerBeatMs < DEAD_MS_MIN;
-    if (pauseMs >= DEAD_MS_MIN && wasPartnerThere) this.#stoodStillMs = nowMs;
-    // It may have been read after the pause.
-    this.#partnerBeatMs = Math.min(this.#partnerBeatMs + pauseMs, nowMs);
+    // A partner that was already silent did not take over because of the pause.
+    const wasPartnerThere = nowMs - pauseMs - this.#partnerHeartbeatMs < DEAD_MS_MIN;
+    if (pauseMs >= DEAD_MS_MIN && wasPartnerThere) this.#stalledAtMs = nowMs;
+    // The last heartbeat may have been read after the pause.
+    this.#partnerHeartbeatMs = Math.min(this.#partnerHeartbeatMs + pauseMs, nowMs);
   }
 
-  /** It is there, and has not just been switched on itself. */
+  /** Whether the partner is alive and not isolated itself. */
   get isPartnerFull(): boolean {
-    const silentMs = this.#options.clock.monotonicMs() - this.#partnerBeatMs;
-    return silentMs < DEAD_MS_MIN && this.#partner?.isIsland !== true;
+    const silentMs = this.#options.clock.monotonicMs() - this.#partnerHeartbeatMs;
+    return silentMs < DEAD_MS_MIN && this.#partner?.isIsolated !== true;
   }
 
   status(): OwnershipStatus {
@@ -206,29 +222,34 @@ class AddressOwnership {
       isOnInterface,
       isPathLost,
       ...silence,
-      ...(unfit === undefined ? {} : { partnerUnfit: unfit }),
+      ...(unfit === undefined ? {} : { partnerUnreadyReason: unfit }),
     };
   }
 
-  /** To the partner, and to call control of this node, which goes on with what the partner has written down. */
-  claim(): OwnershipClaim & Pick<OwnershipFact, 'partnerAheadMs'> {
+  /**
+   * Returns the claim for the partner and for the local call control, which resumes calls from the partner's records.
+   */
+  claim(): OwnershipClaim & Pick<OwnershipRecord, 'partnerAheadMs'> {
     const clocks = this.#areClocksApart ? { partnerAheadMs: this.#partnerAheadMs } : {};
     const urgent = this.#move?.isUrgent === true ? { isUrgent: true as const } : {};
     return { ...decideClaim(this.#state, this.#view()), ...clocks, ...urgent };
   }
 
-  /** @throws NODE_MOVE_NOT_POSSIBLE, with the reason, when the move cannot begin */
+  /**
+   * Starts a planned move to the partner.
+   * @throws NODE_MOVE_NOT_POSSIBLE, with the reason, if the move cannot start.
+   */
   move(id: string, isUrgent: boolean): Promise<MoveEnd> {
     const reason =
       whyNoMove(this.#state.name) ??
-      this.#whyPartnerIsUnfit() ??
+      this.#whyPartnerIsUnready() ??
       (isUrgent ? undefined : this.#whyClocksDiffer());
     if (reason !== undefined)
       throw clusterErrors.NODE_MOVE_NOT_POSSIBLE({ address: this.address.address, reason });
     return new Promise((resolve) => {
       this.#move = { id, isUrgent, end: resolve };
-      this.look();
-      // keepalived may have let go since the last look: then nothing was begun that could end.
+      this.poll();
+      // keepalived may have lost the address since the last poll. No move was started then, so no effect would end it.
       if (this.#state.moveId !== id) {
         this.#move = undefined;
         resolve('lost');
@@ -236,16 +257,16 @@ class AddressOwnership {
     });
   }
 
-  #whyPartnerIsUnfit(): string | undefined {
+  #whyPartnerIsUnready(): string | undefined {
     const unfit = this.#partner?.unfit;
     if (unfit !== undefined) return `the partner cannot take it: ${unfit}`;
     const { partnerSilentMs } = this.#view();
-    // It might read the offer and take the address all the same, and we would never read that it has.
+    // A silent partner might still read the offer and take the address, and this node would never learn of it.
     return partnerSilentMs >= DEAD_MS_MIN ? 'nothing has been heard of the partner: see its node' : undefined;
   }
 
   get #areClocksApart(): boolean {
-    return Math.abs(this.#partnerAheadMs) > CLOCKS_APART_MS_MAX;
+    return Math.abs(this.#partnerAheadMs) > CLOCK_SKEW_MS_MAX;
   }
 
   #whyClocksDiffer(): string | undefined {
@@ -255,13 +276,13 @@ class AddressOwnership {
     return `the partner's clock is ${seconds} s ${aheadMs > 0 ? 'ahead' : 'behind'}: set the right time first`;
   }
 
-  look(): void {
+  poll(): void {
     const { identity, clock, log } = this.#options;
     const view = this.#view();
     const before = this.#state;
     const step = nextOwnershipState(before, view, identity, clock.monotonicMs());
     this.#state = step.state;
-    if (before.name !== 'Leaving' && step.state.name === 'Leaving') this.#part();
+    if (before.name !== 'Leaving' && step.state.name === 'Leaving') this.#resetConnections();
     this.#writeWeight();
     if (before.name !== step.state.name) {
       const { name, generation, holder } = step.state;
@@ -269,7 +290,7 @@ class AddressOwnership {
       log.info(fields, 'ownership changed');
       this.#hearsPartner = false;
     }
-    for (const effect of step.effects) this.#carryOut(effect);
+    for (const effect of step.effects) this.#execute(effect);
     if (step.state.name === 'Yielding') this.#listen();
     this.#repair(view);
   }
@@ -282,9 +303,9 @@ class AddressOwnership {
       isMaster: isMaster(home),
       canTake: canTake(home),
       partner: this.#partner,
-      partnerSilentMs: nowMs - this.#partnerBeatMs,
+      partnerSilentMs: nowMs - this.#partnerHeartbeatMs,
       isCutOff: isCutOff(),
-      hasStoodStill: nowMs - this.#stoodStillMs < STOOD_STILL_MS,
+      wasStalled: nowMs - this.#stalledAtMs < STALL_MEMORY_MS,
       hearsPartner: this.#hearsPartner,
       isOnInterface: this.#options.interface.has(address),
       ...(this.#move === undefined ? {} : { order: this.#move.id }),
@@ -292,27 +313,32 @@ class AddressOwnership {
   }
 
   /**
-   * The partner has the address on its interface and has announced it: whoever makes a new connection makes it there. A
-   * request that came here in the last moment over an old one would wait for its answer until the phone speaks again.
+   * Resets the address's TCP connections before leaving. The partner has already announced the address, so new
+   * connections go there. Without the reset, a last-moment request on an old connection would stay unanswered until the
+   * phone sends again.
    */
-  #part(): void {
-    this.#isParting = true;
+  #resetConnections(): void {
+    this.#isResettingConnections = true;
     void this.#options.interface.resetConnections(this.address.address).finally(() => {
-      this.#isParting = false;
+      this.#isResettingConnections = false;
       this.#writeWeight();
     });
   }
 
-  /** Synchronous: on tmpfs it takes microseconds, and nothing may come between the decision and keepalived. */
+  /**
+   * Writes the track file synchronously: it takes microseconds on tmpfs, and nothing may run between the decision and
+   * the write.
+   */
   #writeWeight(): void {
-    // keepalived lets go when it reads it.
-    if (this.#isParting) return;
+    // keepalived releases the address as soon as it reads the weight, so wait until the connections have been reset.
+    if (this.#isResettingConnections) return;
     const weight = decideWeight(this.#state, this.#partner);
     const nowMs = this.#options.clock.monotonicMs();
     if (weight === this.#weight && nowMs - this.#weightMs < WEIGHT_INTERVAL_MS) return;
     const { weightFile } = this.address;
     try {
-      // keepalived makes the file as root when it is missing; it sees a file that is moved into its place as well.
+      // Replace the file by renaming, because keepalived creates it as root if it is missing. keepalived notices a
+      // rename too.
       writeFileSync(`${weightFile}.new`, `${String(weight)}\n`);
       renameSync(`${weightFile}.new`, weightFile);
       this.#weight = weight;
@@ -325,7 +351,7 @@ class AddressOwnership {
     }
   }
 
-  #carryOut(effect: OwnershipEffect): void {
+  #execute(effect: OwnershipEffect): void {
     switch (effect.type) {
       case 'takeAddress':
         this.#take();
@@ -345,7 +371,7 @@ class AddressOwnership {
 
   #take(): void {
     this.#enqueue('put on the interface', async () => {
-      // keepalived may have let go while this waited.
+      // keepalived may have released the address while this step was queued.
       if (decideRepair(this.#state, { ...this.#view(), isOnInterface: false }) !== 'take') return;
       await this.#options.interface.take(this.address.address);
     });
@@ -353,7 +379,7 @@ class AddressOwnership {
 
   #drop(): void {
     this.#enqueue('taken off the interface', async () => {
-      // keepalived may have become master while this waited.
+      // keepalived may have become master while this step was queued.
       const isStillWrong = decideRepair(this.#state, this.#view()) === 'drop';
       if (isStillWrong) await this.#options.interface.drop(this.address.address);
     });
@@ -382,7 +408,10 @@ class AddressOwnership {
       .finally(() => (this.#workCount -= 1));
   }
 
-  /** Again and again while the state lasts; a failure to listen counts as nothing heard. */
+  /**
+   * Listens for the partner's advertisements, repeatedly while the state is Yielding. A failure to listen counts as no
+   * advertisement.
+   */
   #listen(): void {
     if (this.#isListening) return;
     this.#isListening = true;
@@ -401,9 +430,9 @@ class AddressOwnership {
   }
 
   #judgePath(isHeard: boolean): void {
-    this.#unheardInARow = isHeard ? 0 : this.#unheardInARow + 1;
+    this.#missedListens = isHeard ? 0 : this.#missedListens + 1;
     if (isHeard) this.#isPathLost = false;
-    if (this.#isPathLost || this.#unheardInARow < UNHEARD_MIN) return;
+    if (this.#isPathLost || this.#missedListens < MISSED_LISTENS_MIN) return;
     this.#isPathLost = true;
     const { home } = this.address;
     this.#options.log.error({ home }, 'heartbeat path lost: the partner is alive and is not heard');
@@ -433,25 +462,25 @@ export class Ownership {
   readonly #addresses: ReadonlyMap<string, AddressOwnership>;
   #timer: Timer | undefined;
   #isStopped = false;
-  #lookedMs: number;
-  #beat: number;
+  #polledMs: number;
+  #heartbeat: number;
   #isOwnKnown = false;
   #isReading = false;
-  #isTelling = false;
-  /** Of the live state, so that each trouble is logged once. */
-  readonly #troubles = new Set<string>();
+  #isPublishing = false;
+  /** Current live-state errors, so that each is logged once. */
+  readonly #errors = new Set<string>();
 
   private constructor(options: OwnershipOptions) {
     this.#options = options;
-    this.#lookedMs = options.clock.monotonicMs();
-    // Another than before a restart, so that the partner sees that this node lives.
-    this.#beat = options.clock.wallMs();
+    this.#polledMs = options.clock.monotonicMs();
+    // Start from a different value than before the restart, so that the partner sees the heartbeat change.
+    this.#heartbeat = options.clock.wallMs();
     this.#addresses = new Map(
       options.addresses.map((address) => [address.home, new AddressOwnership(address, options)]),
     );
   }
 
-  /** Never fails: a live state that is away means that nothing is known yet. */
+  /** Never rejects. If Redis is unavailable, starts with no known records. */
   static async start(options: OwnershipOptions): Promise<Ownership> {
     const ownership = new Ownership(options);
     await ownership.#remember();
@@ -460,20 +489,20 @@ export class Ownership {
     return ownership;
   }
 
-  /** Call when keepalived has said something. */
-  look(): void {
+  /** Re-evaluates every address. Call this after each keepalived notification. */
+  poll(): void {
     const nowMs = this.#options.clock.monotonicMs();
-    const pauseMs = nowMs - this.#lookedMs - LOOK_INTERVAL_MS;
-    this.#lookedMs = nowMs;
+    const pauseMs = nowMs - this.#polledMs - POLL_INTERVAL_MS;
+    this.#polledMs = nowMs;
     for (const address of this.#addresses.values()) {
-      if (pauseMs > 0) address.excuse(pauseMs);
-      address.look();
+      if (pauseMs > 0) address.discountPause(pauseMs);
+      address.poll();
     }
   }
 
-  /** How long ago the last look was: this is what has to go on, whatever else stands still. */
-  get sinceLookMs(): number {
-    return this.#options.clock.monotonicMs() - this.#lookedMs;
+  /** Time since the last poll. Polling must continue whatever else is stalled. */
+  get sincePollMs(): number {
+    return this.#options.clock.monotonicMs() - this.#polledMs;
   }
 
   get isPartnerFull(): boolean {
@@ -485,8 +514,8 @@ export class Ownership {
   }
 
   /**
-   * Moves an address to the partner without losing a packet (rule 9). This node must own it.
-   * @param isUrgent nobody is served here: clocks that differ are no reason to stay
+   * Moves an address to the partner without packet loss (rule 9). This node must own it.
+   * @param isUrgent Set if this node cannot serve calls. Clock skew then does not block the move.
    * @throws NODE_UNKNOWN_ADDRESS, NODE_MOVE_NOT_POSSIBLE
    */
   async move(home: string, moveId: string, isUrgent = false): Promise<MoveEnd> {
@@ -504,20 +533,24 @@ export class Ownership {
 
   #tick(): void {
     if (this.#isStopped) return;
-    this.look();
+    this.poll();
     if (!this.#isReading) void this.#read();
-    if (!this.#isTelling) void this.#tell();
-    this.#timer = this.#options.clock.schedule(LOOK_INTERVAL_MS, () => {
+    if (!this.#isPublishing) void this.#publish();
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
       this.#tick();
     });
   }
 
-  /** What cannot be read leaves what was known: the replica is on this machine and comes back within a second. */
+  /**
+   * Reads the partner's records. On failure the previous ones are kept, because the replica is local and restarts
+   * within a second.
+   */
   async #read(): Promise<void> {
     this.#isReading = true;
     await this.#withLiveState("partner's facts cannot be read", async () => {
       const texts = await this.#options.facts.readPartner();
-      for (const [home, address] of this.#addresses) address.setPartner(parseOwnershipFact(texts.get(home)));
+      for (const [home, address] of this.#addresses)
+        address.setPartner(parseOwnershipRecord(texts.get(home)));
     });
     this.#isReading = false;
   }
@@ -525,44 +558,43 @@ export class Ownership {
   async #remember(): Promise<void> {
     await this.#withLiveState('own facts cannot be read', async () => {
       const texts = await this.#options.facts.readOwn();
-      for (const [home, address] of this.#addresses) address.remember(parseOwnershipFact(texts.get(home)));
+      for (const [home, address] of this.#addresses) address.remember(parseOwnershipRecord(texts.get(home)));
       this.#isOwnKnown = true;
     });
   }
 
-  /** Everything, every time: the live state may have lost what it was told (rule 10). */
-  async #tell(): Promise<void> {
-    this.#isTelling = true;
+  /** Publishes all records every time, because Redis may have lost earlier writes (rule 10). */
+  async #publish(): Promise<void> {
+    this.#isPublishing = true;
     if (!this.#isOwnKnown) await this.#remember();
     if (this.#isOwnKnown) {
       await this.#withLiveState('own facts cannot be told', () => {
-        this.#beat += 1;
-        const { clock, whyUnfit, isIsland } = this.#options;
-        const unfit = whyUnfit();
+        this.#heartbeat += 1;
+        const { clock, whyUnready, isIsolated } = this.#options;
+        const unfit = whyUnready();
         const own = {
-          beat: this.#beat,
+          beat: this.#heartbeat,
           wallMs: clock.wallMs(),
           ...(unfit === undefined ? {} : { unfit }),
-          ...(isIsland() ? { isIsland: true as const } : {}),
+          ...(isIsolated() ? { isIsolated: true as const } : {}),
         };
         const texts = [...this.#addresses].map(
-          ([home, address]) => [home, writeOwnershipFact({ ...address.claim(), ...own })] as const,
+          ([home, address]) => [home, writeOwnershipRecord({ ...address.claim(), ...own })] as const,
         );
         return this.#options.facts.publish(new Map(texts));
       });
     }
-    this.#isTelling = false;
+    this.#isPublishing = false;
   }
 
   /** Never rejects. */
-  async #withLiveState(trouble: string, work: () => Promise<void>): Promise<void> {
+  async #withLiveState(problem: string, work: () => Promise<void>): Promise<void> {
     try {
       await work();
-      this.#troubles.delete(trouble);
+      this.#errors.delete(problem);
     } catch (error) {
-      if (!this.#troubles.has(trouble))
-        this.#options.log.warn({ err: error }, `${trouble}, not logged again`);
-      this.#troubles.add(trouble);
+      if (!this.#errors.has(problem)) this.#options.log.warn({ err: error }, `${problem}, not logged again`);
+      this.#errors.add(problem);
     }
   }
 }

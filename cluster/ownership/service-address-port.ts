@@ -1,14 +1,14 @@
-/** A service address on the interface of this node. */
+/** Manages service addresses on this node's network interface. */
 export interface ServiceAddressPort {
-  /** Puts it on the interface, if it is not there, and tells the LAN. Resolves when it is on the interface. */
+  /** Adds the address if it is missing, and announces it on the LAN. Resolves once it is on the interface. */
   take(address: string): Promise<void>;
-  /** Tells the LAN, if it is on the interface. */
+  /** Announces the address on the LAN if it is on the interface. */
   announce(address: string): void;
-  /** Takes it off the interface; nothing happens when it is not there. */
+  /** Removes the address from the interface. Does nothing if it is absent. */
   drop(address: string): Promise<void>;
   /**
-   * Ends the connections with this address here, and the other side hears of it: it makes a new one at once. Never rejects.
-   * Once the address is gone nothing could be said any more.
+   * Resets the local connections of this address, so that their peers reconnect at once. This must happen before the
+   * address is removed, because no reset can be sent afterwards. Never rejects.
    */
   resetConnections(address: string): Promise<void>;
   has(address: string): boolean;

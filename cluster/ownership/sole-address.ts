@@ -1,6 +1,6 @@
 /**
- * A full node without a partner has its service address always, so nothing is decided: it is put on the interface
- * whenever it is not there.
+ * A full node without a partner always owns its service address, so no decision is needed: the address is added to the
+ * interface whenever it is missing.
  */
 import type { Log } from '../base/log.js';
 import type { ServiceAddressPort } from './service-address-port.js';

@@ -1,14 +1,14 @@
 /**
- * A phone hears over TCP that its node is gone only when it speaks. What it said in the last moment may even have been
- * acknowledged, by the kernel of a machine whose programs stand still, and it waits for an answer for as long as it is
- * patient. The node that gets a service address therefore shows each peer that its old connection has nobody any more: it
- * makes a new one at once, and says again what had no answer.
+ * Resets the TCP connections that are stranded when a service address moves. A phone notices that its node is gone only
+ * when it sends. Its last request may even have been acknowledged by the kernel of a stalled machine, and the phone
+ * then waits until it times out. The node that receives the address therefore probes each old connection, so that the
+ * peer reconnects at once and resends its unanswered requests.
  *
- * Invariant: harmless to a connection that lives. The question goes out from the address, and the answer goes to whoever
- * has the address.
+ * Invariant: a probe is harmless to a live connection. It is sent from the service address, and the reply goes to the
+ * node that holds the address.
  */
 import type { Clock } from '../base/clock.js';
-import { LastingTrouble } from '../base/persistent-error-log.js';
+import { PersistentErrorLog } from '../base/persistent-error-log.js';
 import type { Log } from '../base/log.js';
 import {
   parseConnections,
@@ -16,23 +16,29 @@ import {
   writeConnections,
   type OpenConnection,
 } from './open-connections.js';
-import type { OwnershipFactsPort } from './ownership-records-port.js';
+import type { OwnershipRecordsPort } from './ownership-records-port.js';
 
-/** A phone that has connected since is not known to the partner yet. */
-const TELL_INTERVAL_MS = 1000;
-/** Each makes a handshake and registers: talking and waiting callers come first. */
-const ASK_AFTER_MS = 600;
-/** Far above the phones of a hospital. */
-const TOLD_MAX = 5000;
+/** A phone that connected within this interval is not yet known to the partner. */
+const PUBLISH_INTERVAL_MS = 1000;
+/**
+ * Delays the probes, because each peer then performs a handshake and registers. Connected and waiting callers have
+ * priority.
+ */
+const PROBE_DELAY_MS = 600;
+/** Far more than the number of phones in a hospital. */
+const PUBLISHED_MAX = 5000;
 
 export interface StrandedConnectionsOptions {
   /** Service addresses of the pair. */
   readonly addresses: readonly string[];
-  /** This node owns it: one that is only being prepared for a move still has its phones. */
+  /**
+   * Whether this node owns the address. An address that is only being prepared for a move still has its connections on
+   * the partner.
+   */
   readonly isHere: (address: string) => boolean;
-  /** By service address. */
-  readonly facts: Pick<OwnershipFactsPort, 'readPartner' | 'publish'>;
-  /** What the kernel lists: /proc/net/tcp. It walks through its whole table for that, which takes milliseconds. */
+  /** Connection lists, keyed by service address. */
+  readonly facts: Pick<OwnershipRecordsPort, 'readPartner' | 'publish'>;
+  /** Reads /proc/net/tcp. The kernel walks its whole table for this, which takes milliseconds. */
   readonly list: () => Promise<string>;
   readonly probe: (address: string, connections: readonly OpenConnection[]) => Promise<void>;
   readonly clock: Clock;
@@ -41,32 +47,35 @@ export interface StrandedConnectionsOptions {
 
 export class StrandedConnections {
   readonly #options: StrandedConnectionsOptions;
-  readonly #trouble: LastingTrouble;
-  /** Undefined: not looked yet. What is here then has been here before this process. */
+  readonly #errorLog: PersistentErrorLog;
+  /**
+   * Addresses owned by this node, or undefined before the first poll. Those found by the first poll predate this
+   * process.
+   */
   #here: ReadonlySet<string> | undefined;
-  #toldMs = -Infinity;
+  #publishedMs = -Infinity;
 
   constructor(options: StrandedConnectionsOptions) {
     this.#options = options;
-    this.#trouble = new LastingTrouble(options.clock);
+    this.#errorLog = new PersistentErrorLog(options.clock);
   }
 
-  /** Several times a second. Never rejects. */
-  async look(): Promise<void> {
+  /** Call this several times a second. Never rejects. */
+  async poll(): Promise<void> {
     const { addresses, isHere, clock, log } = this.#options;
     const here = new Set(addresses.filter(isHere));
     const came = this.#here === undefined ? [] : [...here].filter((one) => this.#here?.has(one) === false);
-    // Who had connected last is asked for soon.
+    // Publish at once when an address has left, because the partner is about to probe its connections.
     const hasLeft = [...(this.#here ?? [])].some((one) => !here.has(one));
     this.#here = here;
     for (const address of came) void this.#reset(address);
-    if (!hasLeft && clock.monotonicMs() - this.#toldMs < TELL_INTERVAL_MS) return;
-    this.#toldMs = clock.monotonicMs();
+    if (!hasLeft && clock.monotonicMs() - this.#publishedMs < PUBLISH_INTERVAL_MS) return;
+    this.#publishedMs = clock.monotonicMs();
     try {
-      await this.#tell();
-      this.#trouble.end();
+      await this.#publish();
+      this.#errorLog.end();
     } catch (error) {
-      if (this.#trouble.isDue())
+      if (this.#errorLog.isDue())
         log.warn({ err: error }, 'the partner does not hear which phones are connected');
     }
   }
@@ -76,9 +85,9 @@ export class StrandedConnections {
     const { isHere, probe, clock, log } = this.#options;
     try {
       const known = await this.#readPartner(address);
-      await clock.sleep(ASK_AFTER_MS);
+      await clock.sleep(PROBE_DELAY_MS);
       if (!isHere(address)) return;
-      // One that lives has told meanwhile of those that had connected in its last second.
+      // A live partner has meanwhile published the connections opened in its last second.
       const all = [...known, ...(await this.#readPartner(address).catch(() => []))];
       const connections = [...new Map(all.map((one) => [writeConnections([one]), one])).values()];
       if (connections.length > 0) await probe(address, connections);
@@ -95,15 +104,18 @@ export class StrandedConnections {
     return parseConnections((await this.#options.facts.readPartner()).get(address));
   }
 
-  /** Also of an address that has left: the kernel still has what nobody has ended. */
-  async #tell(): Promise<void> {
+  /**
+   * Publishes the connections of every address, including one that has left: the kernel still lists those that were
+   * never closed.
+   */
+  async #publish(): Promise<void> {
     const { addresses, list, facts } = this.#options;
     const listed = await list();
     const texts = addresses.map((address) => {
-      const open = readConnections(listed, address).slice(0, TOLD_MAX);
+      const open = readConnections(listed, address).slice(0, PUBLISHED_MAX);
       return [address, writeConnections(open)] as const;
     });
-    // Everything, every time: the live state may have lost what it was told (rule 10).
+    // Publish everything every time, because Redis may have lost earlier writes (rule 10).
     await facts.publish(new Map(texts));
   }
 }

@@ -1,27 +1,27 @@
 /**
- * Listens for the partner's VRRP adverts on a raw socket, which Node does not have: socat receives. Needs the
- * capability net_raw. Only used while this node keeps off an address because it did not hear the partner.
+ * Listens for the partner's VRRP advertisements. Node has no raw sockets, so socat receives them; this needs the
+ * net_raw capability. Used only while this node is yielding an address because the advertisements stopped arriving.
  */
 import { spawn } from 'node:child_process';
 import type { Clock } from '../base/clock.js';
 import type { HeartbeatPort } from './heartbeat-port.js';
 
 export interface VrrpListenerOptions {
-  /** The only sender that counts. */
+  /** Advertisements from any other sender are ignored. */
   readonly partnerAddress: string;
   readonly routerIdOf: (home: string) => number;
   readonly clock: Clock;
 }
 
-/** Ten adverts. */
+/** Ten advertisement intervals. */
 const LISTEN_MS = 300;
 /** VRRP is IP protocol 112 (RFC 5798 section 5.1.1.4). */
 const SOURCE = 'IP4-RECV:112';
-/** Of an advert with one IPv4 address (RFC 5798 section 5.1); socat takes the IP header off. */
+/** Size of an advertisement with one IPv4 address (RFC 5798 section 5.1). socat strips the IP header. */
 const ADVERT_BYTES = 12;
 const VERSION_3_ADVERT = 0x31;
 
-/** Router ids of the adverts of priority 1 and more in a stream of them. Pure. */
+/** Returns the router IDs of the advertisements with a non-zero priority in a stream of advertisements. Pure. */
 export function parseAdverts(bytes: Uint8Array): ReadonlySet<number> {
   const found = new Set<number>();
   for (let at = 0; at + ADVERT_BYTES <= bytes.length; at += ADVERT_BYTES) {
@@ -41,9 +41,9 @@ export class VrrpListener implements HeartbeatPort {
   /** @throws Error when socat cannot be started */
   isHeard(home: string): Promise<boolean> {
     const { partnerAddress, routerIdOf, clock } = this.#options;
-    const words = ['-u', `${SOURCE},range=${partnerAddress}/32`, 'STDOUT'];
+    const args = ['-u', `${SOURCE},range=${partnerAddress}/32`, 'STDOUT'];
     return new Promise((resolve, reject) => {
-      const child = spawn('socat', words, { stdio: ['ignore', 'pipe', 'ignore'] });
+      const child = spawn('socat', args, { stdio: ['ignore', 'pipe', 'ignore'] });
       const chunks: Buffer[] = [];
       child.stdout.on('data', (chunk: Buffer) => chunks.push(chunk));
       const timer = clock.schedule(LISTEN_MS, () => child.kill('SIGKILL'));

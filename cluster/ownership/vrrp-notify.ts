@@ -1,10 +1,10 @@
 /**
- * What keepalived says about its instances, through vrrp_notify_fifo (keepalived.conf(5)): one line for each change,
+ * Reads keepalived's state notifications from vrrp_notify_fifo (keepalived.conf(5)). Each change is one line, such as
  * `INSTANCE "Va" MASTER 200`.
  *
- * Invariant: after a restart of this process the last state of each instance is known again. keepalived holds the
- * FIFO open for writing and reading, so what it said meanwhile waits there; what was read before is kept in a file
- * that the start of keepalived removes.
+ * Invariant: the last state of each instance is known again after this process restarts. keepalived holds the FIFO open
+ * for reading and writing, so notifications sent meanwhile wait there. States read earlier are saved in a file that is
+ * removed when keepalived starts.
  */
 import { constants, closeSync, openSync, renameSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -38,11 +38,11 @@ function parseStates(text: string): Map<string, VrrpState> {
 }
 
 export interface VrrpNotifyOptions {
-  /** Exists already: keepalived's preparation makes it. */
+  /** Must already exist. It is created when keepalived's start is prepared. */
   readonly fifo: string;
-  /** File of the last states. */
+  /** File in which the last states are saved. */
   readonly memory: string;
-  /** The FIFO has failed: keepalived will not be heard again. */
+  /** Called if the FIFO fails. No further notifications will arrive. */
   readonly onLost: () => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -53,7 +53,7 @@ const LINE_LENGTH_MAX = 4096;
 export class VrrpNotify {
   readonly #options: VrrpNotifyOptions;
   readonly #states: Map<string, VrrpState>;
-  readonly #saidMs = new Map<string, number>();
+  readonly #reportedMs = new Map<string, number>();
   readonly #openedMs: number;
   readonly #socket: Socket;
   #listener: (instance: string, state: VrrpState) => void = () => undefined;
@@ -76,10 +76,10 @@ export class VrrpNotify {
     });
   }
 
-  /** @throws the system's error when the FIFO does not exist or may not be read */
+  /** @throws The system error if the FIFO does not exist or is not readable. */
   static async open(options: VrrpNotifyOptions): Promise<VrrpNotify> {
     const states = parseStates(await readFile(options.memory, 'utf8').catch(() => ''));
-    // Also for writing: with no other writer than keepalived the FIFO would end whenever keepalived does.
+    // Open for writing too. Otherwise the FIFO would reach end of file whenever keepalived, its only writer, exits.
     const fd = openSync(options.fifo, constants.O_RDWR | constants.O_NONBLOCK);
     try {
       return new VrrpNotify(options, states, fd);
@@ -89,21 +89,21 @@ export class VrrpNotify {
     }
   }
 
-  /** undefined: keepalived has said nothing about the instance since it started. */
+  /** Returns undefined if keepalived has not reported the instance since it started. */
   findState(instance: string): VrrpState | undefined {
     return this.#states.get(instance);
   }
 
   /**
-   * For how long keepalived has said nothing else. It says its state anew when it starts; what it said before this
-   * process started counts from there.
+   * Returns the time since keepalived last reported the instance, which it also does when it starts. If the report
+   * predates this process, the time counts from the start of this process.
    */
   unchangedForMs(instance: string): number {
     const { clock } = this.#options;
-    return clock.monotonicMs() - (this.#saidMs.get(instance) ?? this.#openedMs);
+    return clock.monotonicMs() - (this.#reportedMs.get(instance) ?? this.#openedMs);
   }
 
-  /** Called after each change, with the new state known already. */
+  /** Sets the listener, which is called after each new state has been recorded. */
   onState(listener: (instance: string, state: VrrpState) => void): void {
     this.#listener = listener;
   }
@@ -120,14 +120,14 @@ export class VrrpNotify {
       const parsed = parseVrrpLine(line);
       if (parsed === undefined) continue;
       this.#states.set(parsed.instance, parsed.state);
-      this.#saidMs.set(parsed.instance, this.#options.clock.monotonicMs());
-      // Before anybody acts on it: what was read from the FIFO and not kept is lost by a crash.
+      this.#reportedMs.set(parsed.instance, this.#options.clock.monotonicMs());
+      // Save before acting: a line that was read from the FIFO but not saved would be lost in a crash.
       this.#save();
       this.#listener(parsed.instance, parsed.state);
     }
   }
 
-  /** Synchronous: on tmpfs it takes microseconds. */
+  /** Synchronous, because the write takes microseconds on tmpfs. */
   #save(): void {
     const { memory, log } = this.#options;
     const text = [...this.#states].map(([instance, state]) => `INSTANCE "${instance}" ${state} 0\n`).join('');

@@ -1,39 +1,41 @@
 /**
- * Whether a node may do all that a node does (continuity.md rules 6 and 7). Pure.
+ * Decides the site role of a node, which determines what it may do (continuity.md rules 6 and 7). Pure.
  *
  *     switched on ──► Island ──► Full ◄──► Fenced
  *                        └────────────────────▲
  *
- * - Island: nobody who has been there all the time says that the DR site has not taken over meanwhile. Emergencies, calls in the
- *   house and calls of carriers that need no registration are served; nothing is written into the store, and no carrier
- *   is told that its calls belong here.
- * - Full: the partner has gone on all the time, or the DR site itself says that it serves nobody, or two persons say so.
- * - Fenced: the DR site has said that it serves the hospital. An island that takes no new calls of carriers either, but for
- *   emergencies; whoever talks or waits goes on. Until the DR site says that it waits, or is silent and two persons say so.
+ * - Island (isolated): no source that stayed up has confirmed that the DR site did not take over meanwhile. The node
+ *   serves emergency calls, internal calls and calls from carriers that need no registration. It neither writes to the
+ *   store nor registers with carriers.
+ * - Full: the partner kept running, the DR site reports that it is not serving, or two operators have confirmed that it
+ *   is not.
+ * - Fenced: the DR site has reported that it serves the hospital. As when isolated, but new calls from carriers are
+ *   also rejected, except emergencies. Connected and waiting calls continue. This lasts until the DR site reports that
+ *   it is waiting, or it is unreachable and two operators confirm that it is not serving.
  *
- * A process that is restarted on a node that runs goes on as it was.
+ * A process that restarts on a running node keeps its previous role.
  */
-export type Standing = 'full' | 'island' | 'fenced';
+export type SiteRole = 'full' | 'island' | 'fenced';
 
-/** What a DR site says of itself: it waits, or it has been promoted and serves the hospital. */
-export type DrStanding = 'waiting' | 'serving';
+/** The role that a DR site reports: on standby, or promoted and serving the hospital. */
+export type DrRole = 'waiting' | 'serving';
 
-export interface StandingView {
-  /** Until now; an island when its power comes. */
-  readonly before: Standing;
-  /** Somebody could have taken over the whole site. */
+export interface SiteRoleView {
+  /** The current role. A node is isolated when it boots. */
+  readonly before: SiteRole;
+  /** Whether there is a DR site that could have taken over. */
   readonly hasDrSite: boolean;
-  /** It is there, and full. */
+  /** Whether the partner is alive and has the role `full`. */
   readonly isPartnerFull: boolean;
-  /** Undefined: it does not answer. */
-  readonly drSite: DrStanding | undefined;
-  /** Two persons have just said so. */
+  /** Undefined if the DR site does not respond. */
+  readonly drSite: DrRole | undefined;
+  /** Two operators have just confirmed that the DR site is not serving. */
   readonly isConfirmed: boolean;
 }
 
-export function decideStanding(view: StandingView): Standing {
+export function decideSiteRole(view: SiteRoleView): SiteRole {
   const { before, hasDrSite, isPartnerFull, drSite, isConfirmed } = view;
-  // Its own word counts more than that of a partner or of persons, who may not have heard of it.
+  // The DR site's own report overrides the partner and the operators, who may not know of the promotion.
   if (drSite === 'serving') return 'fenced';
   if (drSite === 'waiting' || isConfirmed || !hasDrSite) return 'full';
   return before === 'island' && isPartnerFull ? 'full' : before;

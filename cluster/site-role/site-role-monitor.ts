@@ -1,134 +1,144 @@
-/** Finds out the standing of this node, again and again, and tells the other processes of the node by a file. */
+/** Periodically determines this node's site role, and publishes it to the node's other processes through a file. */
 import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { decideStanding, type DrStanding, type Standing } from './decide-site-role.js';
+import { decideSiteRole, type DrRole, type SiteRole } from './decide-site-role.js';
 
-export interface StandingWatchOptions {
+export interface SiteRoleMonitorOptions {
   /** firmware-config/paths/site-role-file.ts */
   readonly file: string;
-  /** Whether the node service has reported since the power came: a release that knew no standing has. Never rejects. */
+  /**
+   * Whether the node service has written a report since boot, as a release that predates site roles would have. Never
+   * rejects.
+   */
   readonly hasReported: () => Promise<boolean>;
   readonly hasDrSite: boolean;
   readonly isPartnerFull: () => boolean;
   /** Never rejects. */
-  readonly askDrSite: () => Promise<DrStanding | undefined>;
+  readonly queryDrSite: () => Promise<DrRole | undefined>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** An island is in a hurry. For so long both sites take calls when the line between them is back after a promotion. */
-const LOOK_EVERY_MS: Readonly<Record<Standing, number>> = { island: 500, fenced: 2000, full: 5000 };
+/**
+ * An isolated node polls most often. The interval for `full` is how long both sites may take calls when the link
+ * between them recovers after a promotion.
+ */
+const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { island: 500, fenced: 2000, full: 5000 };
 
-/** When all are switched on at once each node is an island until the DR site has started. The panel's alarm waits as long. */
+/**
+ * When all nodes boot together, each is isolated until the DR site has started, so that is not logged for this long.
+ * The panel's alarm has the same delay.
+ */
 const STARTING_MS = 10_000;
 
-const SENTENCES: Readonly<Record<Standing, string>> = {
+const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
   full: 'this node may do everything',
   island: 'this node is an island: neither its partner nor the DR site says that it may do everything',
   fenced: 'this node is fenced: the DR site says that it serves the hospital',
 };
 
 /**
- * For every process of the node. Synchronous: the file lies in memory, and a call asks before it is taken.
- * @returns undefined: the node service has not spoken yet
+ * Reads the site role, from any process on the node. Synchronous, because the file is in memory and is checked before a
+ * call is accepted.
+ * @returns Undefined if the node service has not written the file yet.
  */
-export function findStanding(file: string): Standing | undefined {
+export function findSiteRole(file: string): SiteRole | undefined {
   try {
-    const said = readFileSync(file, 'utf8');
-    return said === 'full' || said === 'fenced' ? said : 'island';
+    const text = readFileSync(file, 'utf8');
+    return text === 'full' || text === 'fenced' ? text : 'island';
   } catch {
     return undefined;
   }
 }
 
-/** Fenced or not. A node service that has not spoken yet keeps nobody from anything. Never rejects. */
-export function isIsland(file: string): Promise<boolean> {
-  return Promise.resolve((findStanding(file) ?? 'full') !== 'full');
+/** Returns whether the node is isolated or fenced. A missing role file imposes no restriction. Never rejects. */
+export function isIsolated(file: string): Promise<boolean> {
+  return Promise.resolve((findSiteRole(file) ?? 'full') !== 'full');
 }
 
-export class StandingWatch {
-  readonly #options: StandingWatchOptions;
-  #standing: Standing = 'island';
-  /** Null: it is none. */
-  #islandSinceWallMs: number | null = null;
-  /** What stands in the file. */
-  #told: Standing | undefined;
+export class SiteRoleMonitor {
+  readonly #options: SiteRoleMonitorOptions;
+  #role: SiteRole = 'island';
+  /** Null if the node is not isolated. */
+  #isolatedSinceWallMs: number | null = null;
+  /** The role last written to the file. */
+  #published: SiteRole | undefined;
   #isConfirmed = false;
   readonly #stopping = new AbortController();
 
-  constructor(options: StandingWatchOptions) {
+  constructor(options: SiteRoleMonitorOptions) {
     this.#options = options;
   }
 
-  get standing(): Standing {
-    return this.#standing;
+  get standing(): SiteRole {
+    return this.#role;
   }
 
-  get islandSinceWallMs(): number | null {
-    return this.#islandSinceWallMs;
+  get isolatedSinceWallMs(): number | null {
+    return this.#isolatedSinceWallMs;
   }
 
-  /** Two persons say that the DR site does not serve the hospital. */
+  /** Records that two operators have confirmed that the DR site does not serve the hospital. */
   confirm(): void {
     this.#isConfirmed = true;
   }
 
-  /** Resolves when the others can read it. */
+  /** Resolves once the other processes can read the role. */
   async start(): Promise<void> {
     const { file, hasReported } = this.#options;
-    this.#standing = findStanding(file) ?? ((await hasReported()) ? 'full' : 'island');
+    this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : 'island');
     this.#decide(undefined);
-    await this.#tell();
-    void this.#lookOnAndOn();
+    await this.#publish();
+    void this.#pollLoop();
   }
 
   stop(): void {
     this.#stopping.abort();
   }
 
-  #decide(drSite: DrStanding | undefined): void {
+  #decide(drSite: DrRole | undefined): void {
     const { hasDrSite, isPartnerFull } = this.#options;
     const view = {
-      before: this.#standing,
+      before: this.#role,
       hasDrSite,
       drSite,
       isPartnerFull: isPartnerFull(),
       isConfirmed: this.#isConfirmed,
     };
-    this.#standing = decideStanding(view);
+    this.#role = decideSiteRole(view);
     this.#isConfirmed = false;
-    if (this.#standing === 'full') this.#islandSinceWallMs = null;
-    else this.#islandSinceWallMs ??= this.#options.clock.wallMs();
+    if (this.#role === 'full') this.#isolatedSinceWallMs = null;
+    else this.#isolatedSinceWallMs ??= this.#options.clock.wallMs();
   }
 
-  async #lookOnAndOn(): Promise<void> {
-    const { clock, log, askDrSite } = this.#options;
+  async #pollLoop(): Promise<void> {
+    const { clock, log, queryDrSite } = this.#options;
     const { signal } = this.#stopping;
-    let logged: Standing | undefined;
+    let logged: SiteRole | undefined;
     const startedMs = clock.monotonicMs();
     while (!signal.aborted) {
-      this.#decide(await askDrSite());
-      await this.#tell();
+      this.#decide(await queryDrSite());
+      await this.#publish();
       const { standing } = this;
       const isStarting = standing === 'island' && clock.monotonicMs() - startedMs < STARTING_MS;
       if (standing !== logged && !isStarting) {
-        log[standing === 'full' ? 'info' : 'error']({}, SENTENCES[standing]);
+        log[standing === 'full' ? 'info' : 'error']({}, LOG_MESSAGES[standing]);
         logged = standing;
       }
-      await clock.sleep(LOOK_EVERY_MS[this.#told ?? 'island'], signal).catch(() => undefined);
+      await clock.sleep(POLL_INTERVAL_MS[this.#published ?? 'island'], signal).catch(() => undefined);
     }
   }
 
-  /** What fails is made good at the next look. */
-  async #tell(): Promise<void> {
+  /** Writes the role file. A failed write is retried at the next poll. */
+  async #publish(): Promise<void> {
     const { file, log } = this.#options;
-    if (this.#told === this.#standing) return;
+    if (this.#published === this.#role) return;
     try {
-      await writeFile(`${file}.new`, this.#standing);
+      await writeFile(`${file}.new`, this.#role);
       await rename(`${file}.new`, file);
-      this.#told = this.#standing;
+      this.#published = this.#role;
     } catch (error) {
       log.error({ err: error }, 'the other processes cannot be told whether this node is an island');
     }

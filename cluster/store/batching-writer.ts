@@ -1,13 +1,14 @@
 /**
- * The one writer of a node into the store: takes entries of the outbox in their order, many in one transaction, and
- * acknowledges them when they are there. A request without an answer may have been done, so the same statements are
- * sent again until there is one: every statement has to be harmless when it comes twice, or late.
+ * A node's single writer to the store. It takes outbox entries in order, writes many in one transaction, and
+ * acknowledges them once they are stored. A request without a response may have been executed, and is resent until it
+ * gets one, so every statement must be harmless when it is repeated or late.
  *
- * Must never: leave an entry out that the store could take, or let one that it will never take stop the others.
+ * The writer must never skip an entry that the store could accept, nor let a permanently rejected entry block the
+ * others.
  */
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
-import { LastingTrouble } from '../base/persistent-error-log.js';
+import { PersistentErrorLog } from '../base/persistent-error-log.js';
 import type { Log } from '../base/log.js';
 import { retry } from '../base/retry.js';
 import type { Rng } from '../base/rng.js';
@@ -22,36 +23,38 @@ export interface BatchingWriterOptions {
   readonly outbox: Outbox;
   readonly store: StorePort;
   readonly plan: PlanStatements;
-  /** Fewer statements that do the same in one transaction. Default: as they are. */
+  /** Merges the statements of one transaction into fewer, equivalent ones. Default: no merging. */
   readonly combine?: (statements: readonly Statement[]) => readonly Statement[];
-  /** Makes the tables; before the first write, and when the store says that one is missing. */
+  /** Creates the tables. Called before the first write, and when the store reports a missing table. */
   readonly migrate: () => Promise<void>;
   readonly refused: RefusedFile;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
-  /** Default 500; measured, more is no faster. */
+  /** Default 500. Larger batches were measured to be no faster. */
   readonly statementsMax?: number;
   /** Default 512 KiB. */
   readonly bytesMax?: number;
-  /** For one request. Default 3000: an election takes about a second. */
+  /** Timeout for one request. Default 3000, because an election takes about a second. */
   readonly deadlineMs?: number;
-  /** Between two requests, so that many entries share one; less while more than that wait. Default 0. */
+  /**
+   * Pause between requests, so that many entries share one. It is shortened while a full batch is waiting. Default 0.
+   */
   readonly gatherMs?: number;
-  /** First pause after a failure, doubled up to the maximum, with full jitter. Default 100. */
+  /** Initial backoff after a failure, doubled up to the maximum, with full jitter. Default 100. */
   readonly delayMs?: number;
   /** Default 5000. */
   readonly delayMsMax?: number;
 }
 
 export interface Backlog extends Pick<OutboxStatus, 'entries' | 'bytes' | 'oldestAgeMs'> {
-  /** The last request was answered. */
+  /** Whether the last request got a response. */
   readonly isStoreReachable: boolean;
-  /** Of the last failure; undefined once something was written again. */
+  /** The last failure, or undefined once a write has succeeded again. */
   readonly lastError: string | undefined;
-  /** Entries that the store will never take, since the start. */
+  /** Number of entries that the store has permanently rejected since start-up. */
   readonly refused: number;
-  /** Of these, not on the disk: the process that dies loses them. */
+  /** Number of rejected entries that are not on disk and would be lost in a crash. */
   readonly refusedUndurable: number;
 }
 
@@ -72,30 +75,30 @@ export class BatchingWriter {
   #stopping: AbortController | undefined;
   #running: Promise<void> = Promise.resolve();
   #wake: () => void = () => undefined;
-  /** The outbox has said something since it was asked last. */
-  #hasNews = false;
-  readonly #trouble: LastingTrouble;
+  /** Whether the outbox has signalled new entries since it was last read. */
+  #hasNewEntries = false;
+  readonly #errorLog: PersistentErrorLog;
 
   constructor(options: BatchingWriterOptions) {
     this.#options = { ...DEFAULTS, ...options };
-    this.#trouble = new LastingTrouble(options.clock);
+    this.#errorLog = new PersistentErrorLog(options.clock);
   }
 
   /**
-   * Begins to write, and goes on until `stop`. An old journal is not told as news: the store compares generations and
-   * revisions (continuity rule 15).
+   * Starts writing and continues until `stop`. Replaying an old journal cannot overwrite newer data, because the store
+   * compares generations and revisions (continuity rule 15).
    */
   start(): void {
     if (this.#stopping !== undefined) return;
     this.#stopping = new AbortController();
     this.#options.outbox.onReady(() => {
-      this.#hasNews = true;
+      this.#hasNewEntries = true;
       this.#wake();
     });
     this.#running = this.#run(this.#stopping.signal);
   }
 
-  /** What is not written stays in the outbox. */
+  /** Stops writing. Unwritten entries stay in the outbox. */
   async stop(): Promise<void> {
     this.#stopping?.abort(new Error('the writer is stopped'));
     this.#wake();
@@ -124,7 +127,7 @@ export class BatchingWriter {
       while (!signal.aborted) {
         const startMs = this.#options.clock.monotonicMs();
         await this.#turn(signal);
-        await this.#gather(startMs, signal);
+        await this.#pause(startMs, signal);
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -134,11 +137,11 @@ export class BatchingWriter {
   async #turn(signal: AbortSignal): Promise<void> {
     const { outbox, plan, statementsMax, bytesMax } = this.#options;
     const next = (): Promise<readonly JournalledEntry[]> => outbox.take(statementsMax, bytesMax);
-    this.#hasNews = false;
-    // A disk that does not give back what it has is waited for like the store.
+    this.#hasNewEntries = false;
+    // Journal read errors are retried indefinitely, like store errors.
     const entries = await this.#keepTrying('reading the journal', next, signal);
     if (entries.length === 0) {
-      await this.#whenNews(signal);
+      await this.#waitForEntries(signal);
       return;
     }
     const batch = planBatch(entries, plan, { statementsMax, bytesMax });
@@ -146,25 +149,28 @@ export class BatchingWriter {
     outbox.acknowledge(batch.at(-1)?.entry.seq ?? 0);
   }
 
-  /** After an outage nothing has to be waited for: the store is left to others for as long as the last request took. */
-  async #gather(startMs: number, signal: AbortSignal): Promise<void> {
+  /**
+   * Pauses between requests. A backlog needs no batching delay, so the pause then lasts only as long as the last
+   * request took, to leave the store to other clients.
+   */
+  async #pause(startMs: number, signal: AbortSignal): Promise<void> {
     const { outbox, clock, statementsMax, gatherMs } = this.#options;
     const isBehind = outbox.status().entries >= statementsMax;
     const restMs = isBehind ? Math.min(clock.monotonicMs() - startMs, gatherMs) : gatherMs;
     if (restMs > 0) await clock.sleep(restMs, signal);
   }
 
-  #whenNews(signal: AbortSignal): Promise<void> {
+  #waitForEntries(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve;
-      if (signal.aborted || this.#hasNews) resolve();
+      if (signal.aborted || this.#hasNewEntries) resolve();
     });
   }
 
   async #writeBatch(batch: readonly PlannedEntry[], signal: AbortSignal): Promise<void> {
     const { refused, combine } = this.#options;
     const writable = batch.filter(({ problem }) => problem === undefined);
-    for (const { entry, problem } of batch) if (problem !== undefined) await this.#putAside(entry, problem);
+    for (const { entry, problem } of batch) if (problem !== undefined) await this.#quarantine(entry, problem);
     const statements = writable.flatMap((one) => one.statements);
     const problem = await this.#write(combine(statements), signal);
     if (problem === undefined) {
@@ -172,8 +178,8 @@ export class BatchingWriter {
       return;
     }
     const [only] = writable;
-    if (writable.length === 1 && only !== undefined) await this.#putAside(only.entry, problem);
-    // The transaction was taken back as a whole: each by itself shows who it was.
+    if (writable.length === 1 && only !== undefined) await this.#quarantine(only.entry, problem);
+    // The whole transaction was rolled back. Write the entries one by one to find the one at fault.
     else for (const one of writable) await this.#writeBatch([one], signal);
   }
 
@@ -182,7 +188,7 @@ export class BatchingWriter {
     this.#onAnswer();
   }
 
-  /** @returns why the store will never take it; undefined: it has */
+  /** @returns Why the store permanently rejects the statements, or undefined if they were written. */
   async #write(statements: readonly Statement[], signal: AbortSignal): Promise<string | undefined> {
     if (statements.length === 0) return undefined;
     let hasMigrated = false;
@@ -210,7 +216,7 @@ export class BatchingWriter {
     }
   }
 
-  async #putAside(entry: JournalledEntry, reason: string): Promise<void> {
+  async #quarantine(entry: JournalledEntry, reason: string): Promise<void> {
     const { refused, log } = this.#options;
     log.error({ seq: entry.seq, kind: entry.kind, reason }, 'the store refuses an entry, it is put aside');
     try {
@@ -220,7 +226,10 @@ export class BatchingWriter {
     }
   }
 
-  /** @throws only when the writer is stopped */
+  /**
+   * Retries `act` indefinitely.
+   * @throws Only when the writer is stopped.
+   */
   #keepTrying<T>(what: string, act: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const { clock, rng, delayMs, delayMsMax } = this.#options;
     const attempt = (): Promise<T> =>
@@ -245,13 +254,13 @@ export class BatchingWriter {
     const { log, outbox } = this.#options;
     this.#isStoreReachable = false;
     this.#lastError = `${what}: ${describeErrorChain(error)}`;
-    if (this.#trouble.isDue())
+    if (this.#errorLog.isDue())
       log.warn({ err: error, what, entries: outbox.status().entries }, 'entries wait for the store');
   }
 
   #onAnswer(): void {
     const { log, outbox } = this.#options;
-    if (this.#trouble.end()) log.info({ entries: outbox.status().entries }, 'the store takes entries again');
+    if (this.#errorLog.end()) log.info({ entries: outbox.status().entries }, 'the store takes entries again');
     this.#isStoreReachable = true;
     this.#lastError = undefined;
   }

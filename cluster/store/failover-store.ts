@@ -1,6 +1,7 @@
 /**
- * The stores of several nodes as one: the own first, because it is near and answers while the others cannot be reached;
- * another one when it does not answer or has no leader. Any of them passes a write on to the leader.
+ * Presents the stores of several nodes as one. The local store is preferred, because it is close and responds when the
+ * others are unreachable. Another is used when it does not respond or has no leader. Every store forwards writes to the
+ * leader.
  */
 import { isOperatingError, type OperatingError } from '../base/errors.js';
 import type { Clock } from '../base/clock.js';
@@ -8,72 +9,76 @@ import { clusterErrors } from '../errors.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
 export interface FailoverStoreOptions {
-  /** The preferred one first. */
+  /** The preferred store comes first. */
   readonly stores: readonly [StorePort, ...StorePort[]];
   readonly clock: Clock;
-  /** After it the first one is tried again. Default 30 s. */
+  /** Time after which the preferred store is tried again. Default 30 s. */
   readonly returnMs?: number;
-  /** Nothing may be written now (cluster/site-role). Never rejects. */
+  /** Whether writes are currently forbidden (cluster/standing). Never rejects. */
   readonly isClosed?: () => Promise<boolean>;
 }
 
 const RETURN_MS = 30_000;
 
-function mayAnotherHelp(error: unknown): boolean {
+function shouldFailOver(error: unknown): boolean {
   return isOperatingError(error, 'STORE_AWAY') || isOperatingError(error, 'STORE_NO_LEADER');
 }
 
-/** Which store is asked now. */
-interface Turn {
+/** Tracks which store is currently in use. */
+interface Selection {
   index: number;
   leftFirstMs: number;
-  /** The first one answered, and had no leader. */
+  /** Set if the preferred store responded but had no leader. */
   withoutLeader?: OperatingError | undefined;
 }
 
 export class FailoverStore implements StorePort {
   readonly #options: FailoverStoreOptions;
-  readonly #leader: Turn = { index: 0, leftFirstMs: 0 };
-  /** Any copy answers without a leader: who looks for one elsewhere must not take the own copy from those who read it. */
-  readonly #copy: Turn = { index: 0, leftFirstMs: 0 };
+  readonly #leader: Selection = { index: 0, leftFirstMs: 0 };
+  /**
+   * Replica reads have their own selection. They need no leader, so the search for one must not move them off the local
+   * replica.
+   */
+  readonly #replica: Selection = { index: 0, leftFirstMs: 0 };
 
   constructor(options: FailoverStoreOptions) {
     this.#options = options;
   }
 
-  /** @throws STORE_CLOSED besides */
+  /** @throws STORE_CLOSED, in addition to the errors of `StorePort`. */
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
     if ((await this.#options.isClosed?.()) === true) throw clusterErrors.STORE_CLOSED();
-    return this.#ask(this.#leader, (store) => store.execute(statements, deadlineMs));
+    return this.#attempt(this.#leader, (store) => store.execute(statements, deadlineMs));
   }
 
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
-    const turn = level === 'none' ? this.#copy : this.#leader;
-    return this.#ask(turn, (store) => store.query(statement, level, deadlineMs));
+    const selection = level === 'none' ? this.#replica : this.#leader;
+    return this.#attempt(selection, (store) => store.query(statement, level, deadlineMs));
   }
 
-  /** One attempt at one store: whoever asks knows whether it may be tried again, and then it is another one's turn. */
-  async #ask<T>(turn: Turn, act: (store: StorePort) => Promise<T>): Promise<T> {
+  /** Makes one attempt at one store. The calling code decides whether to retry, and a retry goes to the next store. */
+  async #attempt<T>(selection: Selection, act: (store: StorePort) => Promise<T>): Promise<T> {
     const { stores, clock, returnMs = RETURN_MS } = this.#options;
-    if (turn.index > 0 && clock.monotonicMs() - turn.leftFirstMs >= returnMs) turn.index = 0;
-    const { index } = turn;
+    if (selection.index > 0 && clock.monotonicMs() - selection.leftFirstMs >= returnMs) selection.index = 0;
+    const { index } = selection;
     try {
       return await act(stores[index] ?? stores[0]);
     } catch (error) {
-      if (mayAnotherHelp(error) && index === turn.index) this.#passOn(turn, error);
-      // That others are away is why there is no leader: whoever wanted to save something is told the same each time.
+      if (shouldFailOver(error) && index === selection.index) this.#selectNext(selection, error);
+      // Unavailable peers are the reason why there is no leader. Report the same error each time, whichever store was
+      // tried.
       const isCause = index > 0 && isOperatingError(error, 'STORE_AWAY');
-      if (isCause && turn.withoutLeader !== undefined) throw turn.withoutLeader;
+      if (isCause && selection.withoutLeader !== undefined) throw selection.withoutLeader;
       throw error;
     }
   }
 
-  #passOn(turn: Turn, error: unknown): void {
+  #selectNext(selection: Selection, error: unknown): void {
     const { stores, clock } = this.#options;
-    if (turn.index === 0) {
-      turn.leftFirstMs = clock.monotonicMs();
-      turn.withoutLeader = isOperatingError(error, 'STORE_NO_LEADER') ? error : undefined;
+    if (selection.index === 0) {
+      selection.leftFirstMs = clock.monotonicMs();
+      selection.withoutLeader = isOperatingError(error, 'STORE_NO_LEADER') ? error : undefined;
     }
-    turn.index = (turn.index + 1) % stores.length;
+    selection.index = (selection.index + 1) % stores.length;
   }
 }

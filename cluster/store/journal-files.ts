@@ -1,24 +1,27 @@
-/** The folder of a journal. Whoever writes decides what an error means; here each is only told. */
+/** File access for a journal directory. Errors are passed on, and the writer decides how to handle them. */
 import { mkdir, open, readdir, readFile, rm, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 
 export interface AppendableFile {
-  /** Resolves when all of it is on the disk. After an error nobody knows how much is, and it must be given up. */
+  /**
+   * Resolves once all bytes are durable. After an error it is unknown how many were written, and the file must be
+   * abandoned.
+   */
   append(bytes: Buffer): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface JournalFiles {
-  /** Names in their order; makes the folder when there is none. */
+  /** Returns the sorted file names. Creates the directory if it is missing. */
   list(): Promise<readonly string[]>;
   read(name: string): Promise<Buffer>;
-  /** Appends to it if there is one. The name is on the disk when this resolves. */
+  /** Opens a file for appending, creating it if necessary. Its directory entry is durable when this resolves. */
   open(name: string): Promise<AppendableFile>;
-  /** It need not be there. */
+  /** Succeeds if the file does not exist. */
   remove(name: string): Promise<void>;
 }
 
-/** Numbers of callers are in it. */
+/** Restrictive because journals contain callers' numbers. */
 const FILE_MODE = 0o600;
 const FOLDER_MODE = 0o700;
 
@@ -44,7 +47,7 @@ class DiskFile implements AppendableFile {
 export class DiskJournalFiles implements JournalFiles {
   readonly #folder: string;
 
-  /** @param folder of this process alone: two that write into it would number their entries alike */
+  /** @param folder Must belong to this process alone: two writers would assign the same sequence numbers. */
   constructor(folder: string) {
     this.#folder = folder;
   }
@@ -74,7 +77,7 @@ export class DiskJournalFiles implements JournalFiles {
     await rm(join(this.#folder, name), { force: true });
   }
 
-  /** Without it a power loss takes the file away, with everything that was made durable in it. */
+  /** Without a directory fsync, a power loss can remove the file together with its synced contents. */
   async #syncFolder(): Promise<void> {
     const folder = await open(this.#folder, 'r');
     try {

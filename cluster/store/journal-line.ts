@@ -1,36 +1,39 @@
 /**
- * The lines of a journal: `<16 hex digits of SHA-256> <JSON>\n`. A line that was cut off or changed is known by its sum,
- * and because JSON has no raw newline, the lines after it are found again. Pure.
+ * The journal line format: `<16 hex digits of SHA-256> <JSON>\n`. The checksum reveals a truncated or corrupted line.
+ * JSON contains no raw newline, so the following lines can still be found. Pure.
  */
 import { createHash } from 'node:crypto';
 
-/** What must be known after the process has died, whatever has left the journal since; undefined: not any more. */
+/**
+ * A keyed value that must survive a crash, even after its entry has left the journal. An undefined value deletes the
+ * key.
+ */
 export interface Keep {
   readonly key: string;
-  /** As JSON. */
+  /** Must be serialisable as JSON. */
   readonly value: object | undefined;
 }
 
-/** What is written into the store later. */
+/** An item to be written to the store later. */
 export interface OutboxEntry {
-  /** How it becomes statements. */
+  /** Selects how the entry is converted to SQL statements. */
   readonly kind: string;
-  /** As JSON. */
+  /** Must be serialisable as JSON. */
   readonly data: object;
   readonly keep?: Keep;
 }
 
 export interface JournalledEntry extends OutboxEntry {
-  /** 1, 2, 3 ... without an end, over all processes that have this journal one after another. */
+  /** Sequence number. It starts at 1 and continues across all processes that use this journal in turn. */
   readonly seq: number;
   readonly putWallMs: number;
-  /** Of its line. */
+  /** Length of the entry's journal line. */
   readonly bytes: number;
 }
 
-/** The first line of a segment: with it, no older segment is needed for anything but its entries. */
+/** The first line of a segment. It carries all the state of older segments apart from their entries. */
 export interface SegmentHead {
-  /** Entries up to this one are in the store. */
+  /** Entries up to this sequence number are in the store. */
   readonly done: number;
   readonly kept: readonly (readonly [key: string, value: object])[];
 }
@@ -42,9 +45,9 @@ export type JournalRecord =
 
 export interface DecodedJournal {
   readonly records: readonly JournalRecord[];
-  /** Whole lines whose sum is wrong. */
+  /** Number of complete lines with a wrong checksum. */
   readonly damagedLines: number;
-  /** The last line was not written to its end. */
+  /** Whether the last line is incomplete. */
   readonly isTorn: boolean;
 }
 
@@ -68,7 +71,7 @@ export function encodeDone(seq: number): Buffer {
   return encode({ done: seq });
 }
 
-/** @throws TypeError for what cannot be JSON */
+/** @throws TypeError if the entry cannot be serialised as JSON. */
 export function encodePut(seq: number, putWallMs: number, { kind, data, keep }: OutboxEntry): Buffer {
   const kept = keep === undefined ? {} : { keep: [keep.key, keep.value ?? null] };
   return encode({ put: seq, wall: putWallMs, kind, data, ...kept });
@@ -85,7 +88,10 @@ interface Line {
   readonly keep?: readonly [string, object | null];
 }
 
-/** The sum is ours, so the fields are: only their presence tells the kinds of lines apart. */
+/**
+ * A valid checksum means that this code wrote the line, so the fields are trusted. Their presence identifies the line
+ * type.
+ */
 function recordOf(line: Line, bytes: number): JournalRecord | undefined {
   const { head, kept = [], done, put, wall = 0, kind = '', data = {}, keep } = line;
   if (head !== undefined) return { type: 'head', done: head, kept };
@@ -101,7 +107,7 @@ function decode(line: Buffer): JournalRecord | undefined {
   return recordOf(JSON.parse(json.toString()) as Line, line.length + 1);
 }
 
-/** Never throws, whatever the disk has made of the file. */
+/** Never throws, however corrupt the file is. */
 export function decodeJournal(bytes: Buffer): DecodedJournal {
   const records: JournalRecord[] = [];
   let damagedLines = 0;

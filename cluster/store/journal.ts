@@ -1,11 +1,12 @@
 /**
- * Entries on the disk, in segments `journal-<number>`. Each segment begins with a head (what is done, what is kept), so
- * a segment can go as soon as all its entries are in the store and a later segment has a head on the disk.
+ * The on-disk journal, in segments named `journal-<number>`. Each segment starts with a head that records the stored
+ * entries and the kept values. A segment can be deleted once all its entries are in the store and a later segment's
+ * head is durable.
  *
- * Invariant: what was durable stays readable until it is done. After a failure the segment is given up and what was in
- * hand is written again into a new one: an fsync that is tried again can report success for pages that were lost
- * (PostgreSQL's fsync errors of 2018), and a torn line must not get another one behind it. So the same entry can stand
- * twice; its number tells.
+ * Invariant: a durable entry stays readable until it is in the store. After a write failure the segment is abandoned
+ * and the pending entries are rewritten to a new one, because a retried fsync can report success for lost pages
+ * (PostgreSQL's fsync errors of 2018) and nothing may be appended to a torn line. An entry can therefore appear twice;
+ * its sequence number identifies the duplicate.
  */
 import type { Log } from '../base/log.js';
 import type { AppendableFile, JournalFiles } from './journal-files.js';
@@ -18,7 +19,7 @@ import {
   type Keep,
 } from './journal-line.js';
 
-/** An entry on its way to the disk. */
+/** An entry waiting to be written to disk. */
 export interface EncodedEntry {
   readonly entry: JournalledEntry;
   readonly line: Buffer;
@@ -27,29 +28,29 @@ export interface EncodedEntry {
 export interface JournalOptions {
   readonly files: JournalFiles;
   readonly log: Log;
-  /** A segment that has reached it is followed by another. */
+  /** A new segment is started when the current one reaches this size. */
   readonly segmentBytesMax: number;
 }
 
 interface Segment {
   readonly number: number;
   bytes: number;
-  /** 0: it has no entries. */
+  /** 0 if the segment has no entries. */
   lastSeq: number;
-  /** Of its first entry. */
+  /** When the segment's first entry was added. */
   firstWallMs: number | undefined;
 }
 
-/** What was found at the start. */
+/** The result of reading the journal at start-up. */
 export interface JournalFindings {
-  /** Not in the store yet. */
+  /** Number of entries that are not in the store yet. */
   readonly entries: number;
   readonly bytes: number;
   readonly tornLines: number;
   readonly damagedLines: number;
-  /** Segments that could not be read; they are left where they are. */
+  /** Segments that could not be read. They are left in place. */
   readonly unreadable: readonly string[];
-  /** When the last entry was put: the process lived until then. 0: never. */
+  /** When the last entry was added, or 0 if there is none. The previous process ran at least until then. */
   readonly lastPutWallMs: number;
 }
 
@@ -73,13 +74,13 @@ export class Journal {
     this.#options = options;
   }
 
-  /** Never throws: a folder that cannot be read is a journal that begins anew, and says so. */
+  /** Never throws. If the directory cannot be read, the error is reported and the journal starts empty. */
   static async open(options: JournalOptions): Promise<{ journal: Journal; findings: JournalFindings }> {
     const journal = new Journal(options);
     return { journal, findings: await journal.#readAll() };
   }
 
-  /** The last entry that is on the disk, or done. */
+  /** Sequence number of the last entry that is on disk or in the store. */
   get lastSeq(): number {
     return this.#lastSeq;
   }
@@ -88,21 +89,24 @@ export class Journal {
     return this.#done;
   }
 
-  /** As of `lastSeq`. */
+  /** The kept values as of `lastSeq`. */
   get kept(): ReadonlyMap<string, object> {
     return this.#kept;
   }
 
-  /** When the oldest entry beyond `seq` was put, or an older one of the same segment. */
+  /** Returns when the oldest entry after `seq` was added, approximated by the first entry of its segment. */
   firstWallMsAfter(seq: number): number | undefined {
     return this.#segments.find((segment) => segment.lastSeq > seq)?.firstWallMs;
   }
 
-  /** The next entries on the disk beyond `seq`, of one segment; none: `seq` is the last. @throws of the disk */
+  /**
+   * Reads the next durable entries after `seq`, from one segment. Returns none if `seq` is the last.
+   * @throws The file system error.
+   */
   async readAfter(seq: number): Promise<readonly JournalledEntry[]> {
     for (const segment of this.#segments.filter(({ lastSeq }) => lastSeq > seq)) {
       const { records } = decodeJournal(await this.#options.files.read(nameOf(segment.number)));
-      // What stands behind the last entry that is durable is being written now.
+      // Anything after the last durable entry is still being written.
       const entries = ordered(records, seq).filter((entry) => entry.seq <= segment.lastSeq);
       if (entries.length > 0) return entries;
     }
@@ -110,8 +114,8 @@ export class Journal {
   }
 
   /**
-   * Writes entries behind the last one, and what is done by now; together they are one write to the disk.
-   * @throws what the disk says; the same entries, or more, have to be given again
+   * Appends entries and the current `done` checkpoint in a single write.
+   * @throws The file system error. The same entries must then be passed again, optionally with more.
    */
   async append(entries: readonly EncodedEntry[], done: number): Promise<void> {
     const head = await this.#openSegment(done);
@@ -125,14 +129,14 @@ export class Journal {
     try {
       await this.#file?.append(bytes);
     } catch (error) {
-      await this.#giveUpSegment();
+      await this.#abandonSegment();
       throw error;
     }
     this.#onDurable(entries, bytes.length, done);
     await this.#removeDone();
   }
 
-  /** These are in the store and shall never be on the disk; only what they keep shall be known later. */
+  /** Skips entries that reached the store without being written to disk. Only their kept values are recorded. */
   skip(entries: readonly JournalledEntry[]): void {
     for (const { seq, keep } of entries) {
       this.#keep(keep);
@@ -145,7 +149,7 @@ export class Journal {
     this.#file = undefined;
   }
 
-  /** @returns its head when the segment is a new one */
+  /** @returns The encoded head if a new segment was started. */
   async #openSegment(done: number): Promise<Buffer | undefined> {
     const current = this.#segments.at(-1);
     const isFull = (current?.bytes ?? 0) >= this.#options.segmentBytesMax;
@@ -159,7 +163,7 @@ export class Journal {
     return encodeHead({ done, kept: [...this.#kept] });
   }
 
-  async #giveUpSegment(): Promise<void> {
+  async #abandonSegment(): Promise<void> {
     await this.close();
     const current = this.#segments.at(-1);
     if (current === undefined || current.bytes > 0) return;
@@ -180,7 +184,7 @@ export class Journal {
     this.#doneOnDisk = this.#done;
   }
 
-  /** A segment of which nothing is wanted any more goes; the last one has the head that makes it so. */
+  /** Deletes segments whose entries are all in the store. The last segment stays, because its head replaces theirs. */
   async #removeDone(): Promise<void> {
     const wanted = this.#segments.findIndex(({ lastSeq }) => lastSeq > this.#doneOnDisk);
     const until = wanted < 0 ? this.#segments.length - 1 : Math.min(wanted, this.#segments.length - 1);
@@ -188,7 +192,7 @@ export class Journal {
       try {
         await this.#options.files.remove(nameOf(number));
       } catch (error) {
-        // It is read again at the next start, and found to be done.
+        // The next start-up reads the segment again and finds that it is already stored.
         this.#options.log.warn({ err: error, segment: number }, 'a segment of the journal cannot be removed');
       }
     }
@@ -253,7 +257,7 @@ export class Journal {
   }
 }
 
-/** The entries beyond `seq`, each once. */
+/** Returns the entries after `seq`, without duplicates. */
 function ordered(records: readonly JournalRecord[], seq: number): readonly JournalledEntry[] {
   const entries: JournalledEntry[] = [];
   let last = seq;
@@ -265,13 +269,13 @@ function ordered(records: readonly JournalRecord[], seq: number): readonly Journ
   return entries;
 }
 
-/** Adds up what is read; what is done is only known at the end. */
+/** Accumulates statistics while reading. The `done` checkpoint is known only at the end. */
 class Findings {
   readonly unreadable: string[] = [];
   damagedLines = 0;
   tornLines = 0;
   #lastPutWallMs = 0;
-  /** Two lists of numbers: of an hour without the store there are a million entries. */
+  /** Two plain number arrays save memory: an hour without the store produces a million entries. */
   readonly #seqs: number[] = [];
   readonly #sizes: number[] = [];
 

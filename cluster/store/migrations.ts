@@ -1,10 +1,10 @@
 /**
- * The tables of the store, by number. Each migration is one transaction that begins with its number in schema_version: of
- * two nodes that do the same at one moment, one is refused there and has changed nothing. So any node may do it at any
- * time, also again after an answer that was lost.
+ * Numbered schema migrations. Each is one transaction that first inserts its number into schema_version, so if two
+ * nodes run it at once, one fails there and changes nothing. Any node may therefore migrate at any time, and may retry
+ * after a lost response.
  *
- * Never change a migration that was released; add one. It must leave what older programs use, because the nodes are
- * upgraded one after the other.
+ * Never change a released migration; add a new one. It must keep whatever older releases use, because nodes are
+ * upgraded one at a time.
  */
 import { isOperatingError } from '../base/errors.js';
 import type { Statement, StorePort } from './store-port.js';
@@ -31,7 +31,7 @@ const CALLS = `CREATE TABLE calls (
   waited_ms INTEGER,
   talked_ms INTEGER,
   seat TEXT,
-  call_taker TEXT,
+  agent TEXT,
   end_reason TEXT,
   mos REAL,
   recording INTEGER,
@@ -103,7 +103,7 @@ const PANEL_AUDIT = `CREATE TABLE panel_audit (
   detail TEXT NOT NULL
 )`;
 
-/** Who may use the panel. */
+/** Tables for panel accounts and access. */
 const IDENTITY = [
   `CREATE TABLE accounts (
   account_id TEXT NOT NULL PRIMARY KEY,
@@ -146,7 +146,8 @@ export const MIGRATIONS: readonly Migration[] = [
     ],
   },
   { version: 2, statements: IDENTITY },
-  // What it takes to go on with a place when live state is gone. Older places have no home: nobody goes on with them.
+  // Columns needed to recover a callback request after live state is lost. Older rows have no home node and are not
+  // recovered.
   {
     version: 3,
     statements: [
@@ -157,7 +158,7 @@ export const MIGRATIONS: readonly Migration[] = [
       'ALTER TABLE queue_entries ADD COLUMN trigger_name TEXT',
     ],
   },
-  // Whoever goes back twice must not come to what he went back from.
+  // Marks rolled-back versions, so that a second rollback does not return to the version that the first one left.
   {
     version: 4,
     statements: ['ALTER TABLE configuration_documents ADD COLUMN rolled_back_wall_ms INTEGER'],
@@ -176,13 +177,16 @@ export function planMigration({ version, statements }: Migration, nowWallMs: num
   ];
 }
 
-/** Two began at one moment. */
-function isMadeByOther(error: unknown): boolean {
+/** Returns whether the error means that the migration has already been applied, for example by another node. */
+function isAlreadyApplied(error: unknown): boolean {
   const problem = isOperatingError(error, 'STORE_REFUSED') ? String(error.details['problem']) : '';
   return problem.includes('UNIQUE constraint failed: schema_version');
 }
 
-/** The highest version that the leader's store has; 0: none. @throws STORE_AWAY, STORE_NO_LEADER, STORE_REFUSED */
+/**
+ * Returns the schema version at the leader, or 0 if there is none.
+ * @throws STORE_AWAY, STORE_NO_LEADER, STORE_REFUSED
+ */
 async function readVersion(store: StorePort, deadlineMs: number): Promise<number> {
   try {
     const [row] = await store.query(
@@ -198,9 +202,11 @@ async function readVersion(store: StorePort, deadlineMs: number): Promise<number
 }
 
 /**
- * @param options.deadlineMs for each request
- * @returns the version that the store has now; it may be a later one than this program knows
- * @throws STORE_AWAY, STORE_NO_LEADER: try again; STORE_REFUSED: the migration is wrong
+ * Applies all missing migrations.
+ * @param options.deadlineMs Timeout for each request.
+ * @returns The store's schema version, which may be newer than this release knows.
+ * @throws STORE_AWAY or STORE_NO_LEADER, which can be retried.
+ * @throws STORE_REFUSED if a migration is invalid.
  */
 export async function applyMigrations(
   store: StorePort,
@@ -217,8 +223,8 @@ export async function applyMigrations(
     try {
       await store.execute(planMigration(migration, nowWallMs), deadlineMs);
     } catch (error) {
-      // Another node was quicker, or an earlier attempt had succeeded after all.
-      if (!isMadeByOther(error)) throw error;
+      // Ignore the error if another node was faster or an earlier attempt succeeded after all.
+      if (!isAlreadyApplied(error)) throw error;
     }
     version = migration.version;
   }

@@ -1,31 +1,33 @@
-/** Where everything goes that shall be in the store one day: nobody waits for it, and nothing of it is lost. */
+/** The entry point for deferred writes to the store. Writers never wait, and entries are not lost. */
 import type { OutboxEntry } from './journal-line.js';
 
 export type { Keep, OutboxEntry } from './journal-line.js';
 
 export interface OutboxPort {
-  /** Takes it at once; never throws, never waits. Entries reach the store in this order. */
+  /** Accepts an entry immediately; never throws or blocks. Entries reach the store in the order of these calls. */
   put(entry: OutboxEntry): void;
-  /** What earlier processes had kept when the last one died, by key. */
+  /** The values that earlier processes had kept when the last one ended, by key. */
   readonly inherited: ReadonlyMap<string, object>;
-  /** When the last entry of an earlier process was put; 0: there was none. */
+  /** When an earlier process added its last entry, or 0 if there was none. */
   readonly inheritedWallMs: number;
 }
 
 export interface OutboxStatus {
-  /** Not in the store yet. */
+  /** Number of entries that are not in the store yet. */
   readonly entries: number;
   readonly bytes: number;
-  /** Of the oldest of them, by the wall clock; 0 when there is none. */
+  /** Wall-clock age of the oldest pending entry, or 0 if there is none. */
   readonly oldestAgeMs: number;
-  /** Taken, and not on the disk yet. */
+  /** Number of accepted entries that are not on disk yet. */
   readonly undurableEntries: number;
-  /** The disk refuses: entries are in memory only, and a process that dies loses them. */
+  /** Journal writes are failing, so entries are only in memory and a crash would lose them. */
   readonly isJournalFailing: boolean;
   readonly journalError: string | undefined;
-  /** Since the start: turned away because the memory for a failing journal is full, or no JSON. */
+  /**
+   * Entries dropped since start-up, because the buffer for a failing journal was full or they were not serialisable.
+   */
   readonly lost: number;
-  /** Of the start. */
+  /** This and the following counts are findings from start-up. */
   readonly tornLines: number;
   readonly damagedLines: number;
   readonly unreadableSegments: number;

@@ -1,15 +1,16 @@
 /**
- * What a process wants in the store, on its own disk until it is there.
+ * Holds a process's pending store writes on its local disk until they are in the store.
  *
- * - `put` takes an entry into memory; at most `flushMs` later it is on the disk, with all others of that time, by one
- *   fdatasync. A process that is killed loses what it put within that time, and nothing else.
- * - The writer takes entries from the oldest on and acknowledges them in order, and only those that are on the disk: what
- *   the store knows, the next process knows too, and does not close a call that was closed. Beyond `memoryBytesMax` entries stand on
- *   the disk only and are read again when their turn comes: the store may be away for a day.
- * - When the disk is full or broken, entries stay in memory up to `undurableBytesMax` and reach the store all the same;
- *   it is tried again every `retryMs`, and `isJournalFailing` says so.
+ * - `put` accepts an entry into memory. Within `flushMs` it is written to disk together with the other new entries,
+ *   with one fdatasync. A killed process loses only the entries of that window.
+ * - The writer takes and acknowledges entries in order, oldest first, and only those that are on disk. The next process
+ *   therefore knows everything that the store knows, and does not close a CDR twice.
+ * - Entries beyond `memoryBytesMax` are held on disk only and read back when needed, so the store can be unavailable
+ *   for a day.
+ * - If the disk is full or broken, entries stay in memory up to `undurableBytesMax` and still reach the store. The disk
+ *   is retried every `retryMs`, and `isJournalFailing` reports the condition.
  *
- * Must never: throw at who puts, make him wait, write an entry into the store before an older one.
+ * `put` must never throw or block, and an entry must never reach the store before an older one.
  */
 import type { Clock, Timer } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
@@ -20,15 +21,18 @@ import { encodePut, type JournalledEntry, type OutboxEntry } from './journal-lin
 import type { OutboxPort, OutboxStatus } from './outbox-port.js';
 
 export interface OutboxOptions {
-  /** Of this process alone. */
+  /** Must belong to this process alone. */
   readonly files: JournalFiles;
   readonly clock: Clock;
   readonly log: Log;
-  /** Between two writes to the disk. Default 50. */
+  /** Interval between disk writes. Default 50. */
   readonly flushMs?: number;
-  /** For the note of what is in the store, when nothing else is written; losing it means writing twice. Default 1000. */
+  /**
+   * Delay before the `done` checkpoint is written if there is nothing else to write. A lost checkpoint only causes
+   * repeated writes. Default 1000.
+   */
   readonly checkpointMs?: number;
-  /** Between two attempts at a disk that refuses. Default 1000. */
+  /** Retry interval while the disk is failing. Default 1000. */
   readonly retryMs?: number;
   /** Default 4 MiB. */
   readonly segmentBytesMax?: number;
@@ -48,7 +52,7 @@ const DEFAULTS = {
   undurableBytesMax: 64 * MIB,
 };
 
-/** A disk that has not answered for so long is as good as one that refuses. */
+/** A disk write that takes this long counts as a failure. */
 const STALLED_MS = 5000;
 
 interface Waiter {
@@ -62,11 +66,11 @@ export class Outbox implements OutboxPort {
   readonly #options: OutboxOptions & typeof DEFAULTS;
   readonly #journal: Journal;
   readonly #findings: JournalFindings;
-  /** The oldest entries that are not done, without a gap. Those behind `#queuedUpTo` are on the disk or undurable. */
+  /** The oldest unacknowledged entries, without gaps. Entries after `#queuedUpTo` are on disk or in `#undurable`. */
   readonly #queue: JournalledEntry[] = [];
   #queueBytes = 0;
   #queuedUpTo: number;
-  /** Not on the disk yet, by `seq`. */
+  /** Entries that are not on disk yet, ordered by `seq`. */
   #undurable: EncodedEntry[] = [];
   #undurableBytes = 0;
   #lastSeq: number;
@@ -94,7 +98,7 @@ export class Outbox implements OutboxPort {
     this.#bytes = findings.bytes;
   }
 
-  /** Reads the journal that earlier processes have left. Never throws: what cannot be read is told by the status. */
+  /** Reads the journal left by earlier processes. Never throws; read errors appear in the status. */
   static async open(options: OutboxOptions): Promise<Outbox> {
     const { files, log } = options;
     const segmentBytesMax = options.segmentBytesMax ?? DEFAULTS.segmentBytesMax;
@@ -123,19 +127,20 @@ export class Outbox implements OutboxPort {
     if (this.#isFailing()) this.#onReady();
   }
 
-  /** Told when there may be more to take; one listener, the writer. */
+  /** Sets the single listener, the writer, which is called when more entries may be available. */
   onReady(listener: () => void): void {
     this.#onReady = listener;
   }
 
   /**
-   * The oldest entries that are not acknowledged, as far as they are on the disk, if it takes any; taking them again gives them again.
-   * @param bytesMax of their lines: at least one entry comes, however long
-   * @throws what the disk says
+   * Returns the oldest unacknowledged entries without removing them. Only durable entries are returned, unless the disk
+   * is failing.
+   * @param bytesMax Limit on the total line length. The first entry is returned even if it is longer.
+   * @throws The file system error.
    */
   async take(entriesMax: number, bytesMax: number): Promise<readonly JournalledEntry[]> {
     while (this.#queue.length === 0 && this.#queuedUpTo < this.#lastSeq) await this.#load();
-    // Lines that were damaged while they lay on the disk are nobody's any more.
+    // Entries that were corrupted on disk can never be delivered, so stop counting them.
     if (this.#queue.length === 0) this.#entries = this.#bytes = 0;
     const upTo = this.#isFailing() ? Infinity : this.#journal.lastSeq;
     let bytes = 0;
@@ -145,7 +150,7 @@ export class Outbox implements OutboxPort {
     return first.slice(0, count === 0 && (first[0]?.seq ?? Infinity) <= upTo ? 1 : count);
   }
 
-  /** The entries up to this one, all of them taken, are in the store. */
+  /** Records that the entries up to `seq`, all of which were taken, are in the store. */
   acknowledge(seq: number): void {
     const first = this.#queue.findIndex((entry) => entry.seq > seq);
     const done = this.#queue.splice(0, first < 0 ? this.#queue.length : first);
@@ -157,7 +162,7 @@ export class Outbox implements OutboxPort {
     this.#flushWithin(this.#options.checkpointMs);
   }
 
-  /** True once everything that was put until now is on the disk; false when the disk refuses. */
+  /** Resolves to true once all entries so far are on disk, or to false if the write fails. */
   whenDurable(): Promise<boolean> {
     if (this.#undurable.length === 0) return Promise.resolve(true);
     return new Promise((resolve) => {
@@ -183,11 +188,11 @@ export class Outbox implements OutboxPort {
     };
   }
 
-  /** Writes what is left, once. Nothing is taken afterwards. */
+  /** Makes one attempt to flush the remaining entries. Later entries are rejected. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#flushing;
-    // The last flush may have set it again.
+    // The last flush may have scheduled the timer again.
     this.#timer?.timer.cancel();
     this.#timer = undefined;
     do await this.#flush();
@@ -217,13 +222,13 @@ export class Outbox implements OutboxPort {
     this.#queueBytes += entry.bytes;
   }
 
-  /** Brings the next entries into memory: first what is on the disk, then what is not there yet. */
+  /** Loads the next entries into the queue: first from disk, then those that are not durable yet. */
   async #load(): Promise<void> {
     const { lastSeq } = this.#journal;
     const entries = this.#queuedUpTo < lastSeq ? await this.#journal.readAfter(this.#queuedUpTo) : [];
     for (const entry of entries) this.#enqueue(entry);
     if (entries.length > 0) return;
-    // A damaged line leaves a gap in the numbers.
+    // A corrupt line leaves a gap in the sequence numbers.
     this.#queuedUpTo = Math.max(this.#queuedUpTo, lastSeq);
     if (this.#queuedUpTo < this.#journal.lastSeq) return;
     for (const { entry } of this.#undurable) if (entry.seq > this.#queuedUpTo) this.#enqueue(entry);
@@ -243,7 +248,7 @@ export class Outbox implements OutboxPort {
     return this.#undurable.length > 0 || this.#done > this.#journal.done;
   }
 
-  /** An earlier flush that is waited for stays. */
+  /** Schedules a flush within `delayMs`, unless an earlier one is already scheduled. */
   #flushWithin(delayMs: number): void {
     if (this.#isClosed || this.#flushing !== undefined) return;
     const { clock } = this.#options;
@@ -285,11 +290,11 @@ export class Outbox implements OutboxPort {
       await this.#journal.append(batch, done);
       this.#onWritten(batch);
     } catch (error) {
-      this.#onRefused(error);
+      this.#onWriteFailed(error);
     }
   }
 
-  /** While the disk refuses, memory is for what is nowhere else. */
+  /** While the disk is failing, drops entries that are already in the store, to keep memory for the others. */
   #skipDone(): void {
     const done = this.#undurable.filter(({ entry }) => entry.seq <= this.#done);
     this.#journal.skip(done.map(({ entry }) => entry));
@@ -317,7 +322,7 @@ export class Outbox implements OutboxPort {
     this.#onReady();
   }
 
-  #onRefused(error: unknown): void {
+  #onWriteFailed(error: unknown): void {
     const { log } = this.#options;
     if (this.#problem === undefined)
       log.error({ err: error }, 'the journal of the outbox cannot be written, entries stay in memory');

@@ -1,21 +1,21 @@
-/** Which entries go into the store together, and what a refusal of the store means. Pure. */
+/** Groups outbox entries into batches and classifies store errors. Pure. */
 import { describeErrorChain, isOperatingError } from '../base/errors.js';
 import type { JournalledEntry, OutboxEntry } from './journal-line.js';
 import type { Statement } from './store-port.js';
 
-/** @throws for an entry that nobody can make statements of */
+/** @throws If the entry cannot be converted to statements. */
 export type PlanStatements = (entry: OutboxEntry) => readonly Statement[];
 
 export interface BatchLimits {
   readonly statementsMax: number;
-  /** Of the request's JSON. */
+  /** Size limit of the request's JSON body. */
   readonly bytesMax: number;
 }
 
 export interface PlannedEntry {
   readonly entry: JournalledEntry;
   readonly statements: readonly Statement[];
-  /** Why there are no statements. */
+  /** Why the entry could not be converted to statements. */
   readonly problem: string | undefined;
 }
 
@@ -27,7 +27,7 @@ function planEntry(entry: JournalledEntry, plan: PlanStatements): PlannedEntry {
   }
 }
 
-/** The entries from the first on that fit into one request; the first one always does. */
+/** Returns the leading entries that fit into one request. The first entry is always included. */
 export function planBatch(
   entries: readonly JournalledEntry[],
   plan: PlanStatements,
@@ -48,18 +48,23 @@ export function planBatch(
 }
 
 /**
- * away: it may have been done; the same again later. schema: tables are missing. content: the same will be refused
- * again, whenever it comes.
+ * Classes of store failure:
+ * - away: the request may have been executed and should be retried later.
+ * - schema: tables are missing.
+ * - content: the same request will always be rejected.
  */
 export type StoreFailure = 'away' | 'schema' | 'content';
 
-/** What SQLite and rqlite say when the store is ill, not the statement. */
-const ILL =
+/** SQLite and rqlite errors that indicate an unhealthy store rather than a bad statement. */
+const UNHEALTHY_STORE =
   /disk is full|disk I\/O|database is locked|database table is locked|busy|readonly|out of memory|malformed|interrupted|not a database|unable to open/i;
 
-/** Whatever is not known to pass is content: it is put aside with its reason, which is better than a queue that stands. */
+/**
+ * Classifies a store error. A rejection that is not known to be transient counts as `content`: setting the entry aside
+ * with its reason is better than blocking the queue.
+ */
 export function decideFailure(error: unknown): StoreFailure {
   if (isOperatingError(error, 'STORE_NO_TABLES')) return 'schema';
   if (!isOperatingError(error, 'STORE_REFUSED')) return 'away';
-  return ILL.test(String(error.details['problem'])) ? 'away' : 'content';
+  return UNHEALTHY_STORE.test(String(error.details['problem'])) ? 'away' : 'content';
 }

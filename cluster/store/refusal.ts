@@ -1,10 +1,16 @@
-/** What SQLite says of a statement -> the error that says what to do. Pure. */
+/** Maps an SQLite error message to a catalogue error. Pure. */
 import { clusterErrors } from '../errors.js';
 
-/** The store is new, or as an older release has left it: whoever writes first makes what is missing (migrations.ts). */
+/**
+ * These errors mean that the store is new or has an older release's schema. The first writer migrates it
+ * (migrations.ts).
+ */
 const TABLES = /no such table|no such column|has no column named/i;
 
-/** @param statement SQL, as long as is good for a log @returns STORE_NO_TABLES or STORE_REFUSED */
+/**
+ * @param statement The SQL, shortened for logging.
+ * @returns STORE_NO_TABLES or STORE_REFUSED.
+ */
 export function refusalOf(statement: string, problem: string): Error {
   const make = TABLES.test(problem) ? clusterErrors.STORE_NO_TABLES : clusterErrors.STORE_REFUSED;
   return make({ statement, problem });

@@ -1,6 +1,6 @@
 /**
- * Entries that the store will never take, one JSON line each with the reason: somebody has to look at them, and until
- * then they must not stand in the way of all others.
+ * A dead-letter file for entries that the store permanently rejects, with one JSON line per entry including the reason.
+ * They wait there for an operator without blocking other entries.
  */
 import type { AppendableFile, JournalFiles } from './journal-files.js';
 import type { JournalledEntry } from './journal-line.js';
@@ -10,7 +10,7 @@ const NAME = 'refused.jsonl';
 export class RefusedFile {
   readonly #files: JournalFiles;
   #file: AppendableFile | undefined;
-  /** Lines that the disk has not taken; they go with the next. */
+  /** Lines whose write failed. They are retried with the next write. */
   #waiting: string[] = [];
   #count = 0;
 
@@ -18,30 +18,30 @@ export class RefusedFile {
     this.#files = files;
   }
 
-  /** Since the start. */
+  /** Number of rejected entries since start-up. */
   get count(): number {
     return this.#count;
   }
 
-  /** Lost if the process dies. */
+  /** Number of entries that a crash would lose. */
   get undurable(): number {
     return this.#waiting.length;
   }
 
-  /** @throws what the disk says; the entry goes with the next one, or with `flush` */
+  /** @throws The file system error. The entry is then written by the next `add` or `flush`. */
   async add({ seq, putWallMs, kind, data }: JournalledEntry, reason: string): Promise<void> {
     this.#count += 1;
     this.#waiting.push(`${JSON.stringify({ seq, putWallMs, kind, data, reason })}\n`);
     await this.flush();
   }
 
-  /** @throws what the disk says */
+  /** @throws The file system error. */
   async flush(): Promise<void> {
     if (this.#waiting.length === 0) return;
     const lines = [...this.#waiting];
     try {
       this.#file ??= await this.#files.open(NAME);
-      // Whatever a write that failed has left there ends with this line.
+      // The leading newline terminates any partial line left by a failed write.
       await this.#file.append(Buffer.from(`\n${lines.join('')}`));
     } catch (error) {
       await this.close();

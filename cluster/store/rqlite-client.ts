@@ -1,8 +1,9 @@
 /**
- * One rqlited, by its HTTP interface. The only file that knows the package rqlite-js.
+ * HTTP client for one rqlited. This is the only file that imports the rqlite-js package.
  *
- * Of the package only the inherited `fetch` is used: its own query and execute drop most options and repeat a POST
- * after a reset, which writes twice (measured). Repeating is for whoever knows that the statement is idempotent.
+ * Only the package's inherited `fetch` is used. Its query and execute methods drop most options and resend a POST after
+ * a connection reset, which writes twice (measured). Retries are left to code that knows whether a statement is
+ * idempotent.
  */
 import { DataApiClient } from 'rqlite-js';
 import type { Clock } from '../base/clock.js';
@@ -15,7 +16,7 @@ export interface RaftStatus {
   /** Leader, Follower, Candidate, Shutdown. */
   readonly state: string;
   readonly term: number;
-  /** Empty while there is none. */
+  /** Empty while there is no leader. */
   readonly leaderId: string;
   readonly appliedIndex: number;
 }
@@ -36,11 +37,11 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** At the beginning only: a column of which something is wrong may have such a name, too. */
+/** Anchored at the start, because an error about a column may contain the same words. */
 const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not current|timeout)/i;
 const STATEMENT_CHARACTERS_MAX = 100;
 
-/** Enough to know it by. */
+/** Truncates a statement to a length that still identifies it. */
 function shortened(sql: string): string {
   return sql.length <= STATEMENT_CHARACTERS_MAX ? sql : `${sql.slice(0, STATEMENT_CHARACTERS_MAX)}...`;
 }
@@ -64,13 +65,25 @@ export class RqliteClient implements StorePort {
 
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
     const query = { transaction: true };
-    const body = await this.#ask({ method: 'POST', path: 'db/execute', query, body: statements, deadlineMs });
+    const body = await this.#request({
+      method: 'POST',
+      path: 'db/execute',
+      query,
+      body: statements,
+      deadlineMs,
+    });
     this.#resultsOf(body, statements);
   }
 
   async query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
     const query = { level, associative: true };
-    const body = await this.#ask({ method: 'POST', path: 'db/query', query, body: [statement], deadlineMs });
+    const body = await this.#request({
+      method: 'POST',
+      path: 'db/query',
+      query,
+      body: [statement],
+      deadlineMs,
+    });
     const [result] = this.#resultsOf(body, [statement]);
     const rows = result?.['rows'];
     return Array.isArray(rows) ? (rows as Row[]) : [];
@@ -79,7 +92,7 @@ export class RqliteClient implements StorePort {
   /** True when the node has a leader and has caught up with it. */
   async isReady(deadlineMs: number): Promise<boolean> {
     try {
-      await this.#ask({ method: 'GET', path: 'readyz', query: { sync: true }, deadlineMs });
+      await this.#request({ method: 'GET', path: 'readyz', query: { sync: true }, deadlineMs });
       return true;
     } catch {
       return false;
@@ -88,7 +101,7 @@ export class RqliteClient implements StorePort {
 
   /** @throws STORE_AWAY */
   async raftStatus(deadlineMs: number): Promise<RaftStatus> {
-    const body = fieldsOf(await this.#ask({ method: 'GET', path: 'status', deadlineMs }));
+    const body = fieldsOf(await this.#request({ method: 'GET', path: 'status', deadlineMs }));
     const store = fieldsOf(body['store']);
     const raft = fieldsOf(store['raft']);
     return {
@@ -101,9 +114,9 @@ export class RqliteClient implements StorePort {
   }
 
   /**
-   * One result per statement, or it is none. What goes wrong with the request (the leader is lost, the way to it is cut)
-   * is told with status 200 as an error beside an empty list (measured with 8.26.8, leader killed under load): whether it
-   * was done is unknown. Only an error inside a result is about its statement.
+   * Extracts the results, requiring exactly one per statement. rqlite reports a request-level failure (leader lost or
+   * unreachable) with status 200, an error and an empty list (measured with 8.26.8 by killing the leader under load);
+   * the outcome is then unknown. Only an error inside a result concerns its statement.
    */
   #resultsOf(body: unknown, statements: readonly Statement[]): readonly Fields[] {
     const { results, error } = fieldsOf(body);
@@ -111,15 +124,19 @@ export class RqliteClient implements StorePort {
     const list = Array.isArray(results) ? results.map(fieldsOf) : [];
     const failed = list.findIndex((result) => result['error'] !== undefined);
     if (failed >= 0) throw this.#refused(statements[failed], textOf(list[failed]?.['error']));
-    if (list.length !== statements.length) throw this.#away('the answer has not one result per statement');
+    if (list.length !== statements.length)
+      throw this.#unavailable('the answer has not one result per statement');
     return list;
   }
 
-  /** Of another node that was asked on our behalf, the last part tells. */
+  /**
+   * Classifies a request-level error. If the request was forwarded to another node, the last part of the message is the
+   * cause.
+   */
   #unknown(problem: string): Error {
     return WITHOUT_LEADER.test(problem.replace(/^.*: /, ''))
       ? this.#noLeader(new Error(problem))
-      : this.#away(problem);
+      : this.#unavailable(problem);
   }
 
   #refused(statement: Statement | undefined, problem: string): Error {
@@ -127,7 +144,7 @@ export class RqliteClient implements StorePort {
     return refusalOf(shortened(statement?.[0] ?? '(any)'), problem);
   }
 
-  async #ask(request: Request): Promise<unknown> {
+  async #request(request: Request): Promise<unknown> {
     const { clock } = this.#options;
     const { method, path, query, body, deadlineMs } = request;
     const sent = this.#client.fetch({
@@ -140,9 +157,9 @@ export class RqliteClient implements StorePort {
       maxRedirects: 0,
     });
     const over = new AbortController();
-    // The package's own time starts anew with each byte; this one does not.
+    // The package's timeout restarts with every byte received, so enforce an overall deadline here.
     const tooLate = clock.sleep(deadlineMs, over.signal).then(() => {
-      throw this.#away(`no answer within ${String(deadlineMs)} ms`);
+      throw this.#unavailable(`no answer within ${String(deadlineMs)} ms`);
     });
     const explained = sent.catch((error: unknown) => {
       throw this.#explain(error);
@@ -159,13 +176,14 @@ export class RqliteClient implements StorePort {
     const text = textOf(response['data']);
     if (response['status'] === 503 && /leader/i.test(text)) return this.#noLeader(error);
     const problem = text === '' ? (error instanceof Error ? error.message : String(error)) : text.trim();
-    // A parameter that is no SQL value, a body that is no list: the whole request is refused, not one statement.
+    // Status 400 rejects the whole request rather than one statement, for example for a parameter that is not an SQL
+    // value or a body that is not a list.
     if (response['status'] === 400)
       return clusterErrors.STORE_REFUSED({ statement: '(any)', problem }, error);
-    return this.#away(problem, error);
+    return this.#unavailable(problem, error);
   }
 
-  #away(problem: string, cause?: unknown): Error {
+  #unavailable(problem: string, cause?: unknown): Error {
     const { host, port } = this.#options;
     return clusterErrors.STORE_AWAY({ host, port, problem }, cause);
   }

@@ -1,4 +1,4 @@
-/** What is used of rqlite-js 2.5.7, which brings no types. */
+/** Types for the used parts of rqlite-js 2.5.7, which ships none. */
 declare module 'rqlite-js' {
   interface FetchOptions {
     readonly uri: string;

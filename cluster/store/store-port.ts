@@ -1,16 +1,20 @@
-/** What is asked of a store: one node's rqlited, or whichever of several answers. */
+/** The store interface, implemented by a single rqlited or by a failover across several. */
 
 export type SqlValue = string | number | boolean | null;
 /** SQL with `?` for each parameter. */
 export type Statement = readonly [sql: string, ...parameters: readonly SqlValue[]];
-/** A row by column. Integers beyond 2^53 lose digits on the way: keep ids as text. */
+/** A row keyed by column name. Integers above 2^53 lose precision, so store IDs as text. */
 export type Row = Readonly<Record<string, unknown>>;
-/** none: this node's own copy, however old. weak: the leader's. strong: through the log, proven to be current. */
+/**
+ * Read consistency. `none` reads the local replica, which may be stale. `weak` reads from the leader. `strong` goes
+ * through the Raft log and is guaranteed to be current.
+ */
 export type ReadLevel = 'none' | 'weak' | 'strong';
 
 export interface StorePort {
   /**
-   * Writes all statements in one transaction. When it fails with STORE_AWAY or STORE_NO_LEADER it may have been done.
+   * Executes all statements in one transaction. After STORE_AWAY or STORE_NO_LEADER, the transaction may still have
+   * been committed.
    * @throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
    */
   execute(statements: readonly Statement[], deadlineMs: number): Promise<void>;

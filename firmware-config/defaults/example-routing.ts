@@ -1,4 +1,4 @@
-/** The routing of the demonstration hospital in the box; also a beginning for a real one. */
+/** Routing config of the lab's demo hospital. Also a starting point for a real one. */
 export const exampleRouting = {
   version: 1,
   numberPlan: {

@@ -1,4 +1,4 @@
-/** Site documents that work as they stand: the site in a box, and the example in the docs. */
+/** Site configs that work unchanged, for the lab site and the example in the docs. */
 
 const PLACES = {
   site: { id: 'site', subnet: '10.77.0.0/24', gateway: '10.77.0.254' },
@@ -14,7 +14,7 @@ const NODES = {
   w: { id: 'w', place: 'witness', role: 'witness', address: '10.79.0.1' },
 } as const;
 
-/** @returns a site document as input for parseSite, which fills in every default */
+/** Returns a site config as input for `parseSite`, which fills in the defaults. */
 export function exampleSite(layout: 'pair+dr' | 'two-two-one' = 'pair+dr'): unknown {
   const isPair = layout === 'pair+dr';
   return structuredClone({

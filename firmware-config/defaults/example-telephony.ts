@@ -1,30 +1,28 @@
 /**
- * The telephony of the demonstration hospital in the box: twelve phones, twelve call-takers, two trunks to the carrier
- * that the box plays. Everybody knows its passwords and PINs: never for a real hospital.
+ * Telephony config of the lab's demo hospital: twelve phones, twelve agents, and two trunks to the simulated carrier.
+ * Its passwords and PINs are public, so never use it for a real hospital.
  *
- * | | |
- * |---|---|
- * | seats | 8001 to 8012; user is the extension, password `demo-8001` and so on |
- * | call-takers | 1001 to 1012, PIN 4001 to 4012 |
+ * - Seats: 8001 to 8012. The user is the extension, and the password is `demo-8001` and so on.
+ * - Agents: 1001 to 1012, with PINs 4001 to 4012.
  */
 import { createHash } from 'node:crypto';
 import { hashPin, makeHa1, type ScryptCost } from '../secrets/telephony-secrets.js';
 
 const REALM = 'wardline.example';
 
-/** The cheapest that is accepted: what everybody knows need not be guarded, and boxes start often. */
+/** The lowest accepted cost, because public PINs need no protection and lab sites start often. */
 const DEMONSTRATION_COST: ScryptCost = { N: 1024, r: 8, p: 1 };
 
-/** The call-taker with this number dials the PIN with 4 in place of 1. */
-export function examplePin(callTakerId: string): string {
-  return callTakerId.replace(/^1/, '4');
+/** An agent's demo PIN is the agent ID with the leading 1 replaced by 4. */
+export function examplePin(agentId: string): string {
+  return agentId.replace(/^1/, '4');
 }
 
 export function examplePassword(extension: string): string {
   return `demo-${extension}`;
 }
 
-/** Departments by extension. The first four take emergencies, two of them on each node. */
+/** Departments by extension. The first four seats take emergencies, two on each node. */
 const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8001': ['emergency', 'reception'],
   '8002': ['emergency', 'reception'],
@@ -40,7 +38,7 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8012': ['complaints', 'reception'],
 };
 
-/** English is spoken at every third seat. */
+/** Every third seat has the English skill. */
 const skillsOf = (index: number): readonly string[] => (index % 3 === 2 ? ['english'] : []);
 
 function makeSeat(extension: string, index: number) {
@@ -49,7 +47,7 @@ function makeSeat(extension: string, index: number) {
     extension,
     user: extension,
     ha1: makeHa1(extension, REALM, examplePassword(extension)),
-    // One phone encrypts, so that both kinds of media are seen.
+    // One phone uses SRTP, so that both kinds of media are exercised.
     media: extension === '8012' ? 'srtp' : 'rtp',
     departments: SEATS[extension],
     skills: skillsOf(index),
@@ -73,9 +71,9 @@ const NAMES = [
   'Anna Berg',
 ];
 
-function makeCallTaker(name: string, index: number) {
+function makeAgent(name: string, index: number) {
   const id = String(1001 + index);
-  // A salt of its own for each, and the same document at every start.
+  // Derive the salt from the ID, so that it is unique per agent and the config is the same at every start.
   const salt = createHash('sha256').update(`demonstration ${id}`).digest().subarray(0, 16);
   return {
     id,
@@ -98,15 +96,15 @@ const TRUNK = {
   drWay: 'overflow',
 } as const;
 
-/** @returns a telephony document as input for parseTelephony, matching exampleRouting and exampleSite */
+/** Returns a telephony config as input for `parseTelephony`. It matches `exampleRouting` and `exampleSite`. */
 export function exampleTelephony(): unknown {
   return structuredClone({
     version: 1,
     realm: REALM,
-    // As open as the passwords of this house.
+    // As public as the demo passwords.
     sharedSecret: createHash('sha256').update(REALM).digest('hex'),
     seats: Object.keys(SEATS).map(makeSeat),
-    callTakers: NAMES.map(makeCallTaker),
+    agents: NAMES.map(makeAgent),
     notReadyReasons: [
       { code: '1', names: { zh: '休息', en: 'Break' } },
       { code: '2', names: { zh: '培训', en: 'Training' } },

@@ -1,6 +1,6 @@
 /**
- * What a telephony document need not say. Feature codes, dispatch and PIN rules are those of the appliance, which this
- * folder may not import: a test holds the two together.
+ * Defaults of the telephony config. The feature codes, dispatch settings and PIN rules duplicate those in appliance/,
+ * which this folder may not import; a test keeps them equal.
  */
 export const TELEPHONY_DEFAULTS = {
   featureCodes: {
@@ -11,7 +11,10 @@ export const TELEPHONY_DEFAULTS = {
     disposition: '*15',
     emergency: '*99',
   },
-  /** One seat is enough: the first that becomes free anywhere fills the reserve again (measured in simulation). */
+  /**
+   * One reserved seat is enough, because the next seat to become free anywhere refills the reserve (measured in
+   * simulation).
+   */
   dispatch: {
     reserve: 1,
     emergencyRingAllAfterMs: 5000,
@@ -19,17 +22,20 @@ export const TELEPHONY_DEFAULTS = {
     ageingMs: 60_000,
     unansweredMax: 2,
   },
-  /** Three mistakes cost nothing; then 30 s, doubled with each further one: 10 000 PINs take three months. */
+  /**
+   * Three wrong PINs are free. The lockout then starts at 30 s and doubles each time, so trying 10 000 PINs takes three
+   * months.
+   */
   pinRules: { free: 3, lockMs: 30_000, lockMsMax: 900_000, forgetMs: 3_600_000 },
-  /** Of a department that the document does not name. */
+  /** Queue settings for a department that the config does not list. */
   queue: { strategy: 'longestIdle', ringMs: 15_000, maxWaitMs: 600_000 },
-  /** Many phones give up when they are offered anything else as well (ADR 18). */
+  /** Many phones fail to register if they are offered any other algorithm as well (ADR 18). */
   digestAlgorithms: ['MD5'],
   wrapUpMs: 30_000,
-  /** Shorter than a person is patient, longer than a call-taker who sits there needs. */
+  /** Short enough for a caller to wait, and long enough for an agent at the desk to answer. */
   ringFirstMs: 3000,
   testCallsEverySeconds: 300,
   trunk: { port: 5060, optionsEverySeconds: 30 },
-  /** The product speaks Chinese first. */
+  /** Chinese is the product's primary language. */
   languageOrder: ['zh', 'en'],
 } as const;

@@ -1,8 +1,14 @@
-/** How a number of a routing document is dialled: the way back of cluster/base/telephone-number.ts. Pure. */
+/**
+ * Converts a normalised number of the routing config to the forms in which it is dialled; the inverse of
+ * cluster/base/telephone-number.ts. Pure.
+ */
 import { hasNoPrefix, normalisePattern, type NumberPlan } from '../../cluster/base/telephone-number.js';
 import type { TelephonyTrunk } from '../schema/telephony.js';
 
-/** @param number normalised, or its beginning with `*` behind it @returns every spelling, the number itself first */
+/**
+ * Returns every dialled form of a number, starting with the number itself.
+ * @param number A normalised number, or a prefix followed by `*`.
+ */
 export function dialledForms(number: string, plan: NumberPlan): readonly string[] {
   if (!number.startsWith('+')) return [number];
   const { countryCode, areaCode, nationalPrefix, internationalPrefix, shortDigitsMax } = plan;
@@ -14,12 +20,16 @@ export function dialledForms(number: string, plan: NumberPlan): readonly string[
   const written = [digits, prefixed, national, `+${countryCode}${prefixed}`, `${countryCode}${prefixed}`];
   forms.push(...written.filter((form) => normalisePattern(form, plan) === number));
   const local = national.slice(areaCode.length);
-  // A shorter one is a number of the house.
+  // A shorter local form would be an internal number.
   if (national.startsWith(areaCode) && local.length > shortDigitsMax) forms.push(local);
   return forms;
 }
 
-/** @param number normalised @returns national: as it is dialled in the country, `01088880000`, `13800138000`, `0049...` */
+/**
+ * Formats a number for a trunk. The national format is what is dialled within the country: `01088880000`,
+ * `13800138000`, `0049...`.
+ * @param number A normalised number.
+ */
 export function writeNumber(
   number: string,
   plan: NumberPlan,

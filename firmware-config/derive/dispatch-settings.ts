@@ -1,22 +1,24 @@
-/** What the queues are run by, made from the two documents that say it. Pure. */
+/** Derives the ACD settings from the telephony and routing configs. Pure. */
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony, TelephonyQueue, TelephonySeat } from '../schema/telephony.js';
 
-/** Has the shape of the appliance's DepartmentSettings: what is not wanted is there as undefined. */
+/** Matches `DepartmentSettings` in appliance/. Unused options are present with the value undefined. */
 export type QueueSettings = Required<{ [Key in keyof TelephonyQueue]: TelephonyQueue[Key] | undefined }> &
   Pick<TelephonyQueue, 'departmentId' | 'strategy' | 'ringMs' | 'maxWaitMs'>;
 
-/** Has the shape of the appliance's DispatchSettings; a test holds the two together. */
-export type DispatchDocument = Telephony['dispatch'] & {
+/** Matches `DispatchSettings` in appliance/; a test keeps the two compatible. */
+export type DispatchConfig = Telephony['dispatch'] & {
   readonly departments: Readonly<Record<string, QueueSettings>>;
   readonly strandedTo: string;
 };
 
 const NOTHING = { overflowTo: undefined, callbackAfterMs: undefined, announceEveryMs: undefined };
 
-/** @returns settings of every department of the routing, also of those that the telephony document does not name */
-export function dispatchSettingsOf(telephony: Telephony, routing: Routing): DispatchDocument {
+/**
+ * Returns settings for every department of the routing config, including those that the telephony config does not list.
+ */
+export function dispatchSettingsOf(telephony: Telephony, routing: Routing): DispatchConfig {
   const departments = routing.departments.map(({ id }): readonly [string, QueueSettings] => {
     const queue = telephony.queues.find(({ departmentId }) => departmentId === id);
     return [id, { ...NOTHING, ...(queue ?? { departmentId: id, ...TELEPHONY_DEFAULTS.queue }) }];
@@ -29,11 +31,12 @@ export function dispatchSettingsOf(telephony: Telephony, routing: Routing): Disp
 }
 
 /**
- * By the digits of its extension, which seats do not change with each other: two nodes whose documents differ by a phone, as while
- * one is restarted after the other, agree on all the rest.
- * @param nodes of the pair, in order. @returns the node that offers calls to the seat, as long as it has its own address
+ * Returns the node that offers calls to a seat while that node holds its own service address. The default depends only
+ * on the digits of the extension, so two nodes whose configs differ by one phone, as in a rolling restart, agree on all
+ * other seats.
+ * @param nodes The node IDs of the pair, sorted.
  */
-export function homeOfSeat(
+export function dispatchNodeOfSeat(
   { dispatchNode, extension }: Pick<TelephonySeat, 'dispatchNode' | 'extension'>,
   nodes: readonly string[],
 ): string {
@@ -42,7 +45,7 @@ export function homeOfSeat(
   return dispatchNode ?? nodes[sum % nodes.length] ?? '';
 }
 
-/** Who answers what nobody else does: most likely the switchboard. */
+/** Returns the department for calls that no other takes, most likely the switchboard. */
 function mainDepartmentOf({ otherwise, numbers, departments }: Routing): string {
   const main = otherwise ?? numbers.find(({ isEmergency }) => !isEmergency) ?? numbers[0];
   return main?.departmentId ?? departments[0]?.id ?? '';

@@ -9,7 +9,7 @@ export interface Subnet {
   readonly last: number;
 }
 
-/** @param cidr such as 10.77.0.0/24; bits behind the prefix are ignored */
+/** @param cidr For example 10.77.0.0/24. Host bits are ignored. */
 export function parseSubnet(cidr: string): Subnet {
   const [network = '', length = '32'] = cidr.split('/');
   const size = 2 ** (32 - Number(length));
@@ -17,7 +17,7 @@ export function parseSubnet(cidr: string): Subnet {
   return { first, last: first + size - 1 };
 }
 
-/** True for an address that a host may have: neither the network's own nor its broadcast address. */
+/** Returns whether an address is a host address of the subnet, excluding the network and broadcast addresses. */
 export function isHostIn(subnet: Subnet, address: string): boolean {
   const value = addressToNumber(address);
   return value > subnet.first && value < subnet.last;

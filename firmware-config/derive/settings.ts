@@ -1,6 +1,6 @@
 /**
- * How callers are served: the part of a telephony document that the hospital changes as a whole while the site runs. What
- * belongs to one person or seat is in staff.ts. Pure.
+ * The settings config: the part of the telephony config that defines how callers are served, which the hospital
+ * replaces as a whole at run time. Data about individual agents and seats is in people.ts. Pure.
  */
 import type { Routing } from '../schema/routing.js';
 import type { Settings } from '../schema/settings.js';
@@ -22,13 +22,15 @@ export function settingsOf(telephony: Telephony): Settings {
 }
 
 export function withSettings(telephony: Telephony, settings: Settings): Telephony {
-  // A hospital that the settings do not name has no name, whatever was said at installation.
+  // If the settings omit the hospital's name, the installed name is removed too.
   const { hospital, ...served } = { ...telephony, hospital: undefined, ...settings };
   return hospital === undefined ? served : { ...served, hospital };
 }
 
-/** Somebody may remove a department without thinking of how long its callers waited. */
-export function withoutLostQueues(telephony: Telephony, { departments }: Routing): Telephony {
+/**
+ * Drops the queues of unknown departments, because a user may remove a department without removing its queue settings.
+ */
+export function withoutOrphanedQueues(telephony: Telephony, { departments }: Routing): Telephony {
   const known = new Set(departments.map(({ id }) => id));
   return { ...telephony, queues: telephony.queues.filter(({ departmentId }) => known.has(departmentId)) };
 }

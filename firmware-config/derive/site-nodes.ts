@@ -1,24 +1,27 @@
-/** Who is who in a site. Knows nothing of how documents are checked, because that costs half a second of a core. Pure. */
+/**
+ * Lookups of the nodes in a site config. This file does not import the schema validator, which takes half a second of
+ * CPU to load. Pure.
+ */
 import { addressToNumber } from './ipv4.js';
-import { invalidDocument } from '../validate/problems.js';
-import type { SiteDocument, SiteNode } from '../schema/site.js';
+import { invalidConfig } from '../validate/problems.js';
+import type { SiteConfig, SiteNode } from '../schema/site.js';
 
-/** A complete site document, as parseSite returns it. */
-export type Site = SiteDocument;
+/** A complete site config, as returned by `parseSite`. */
+export type Site = SiteConfig;
 
 /** @throws CONFIG_INVALID when the site has no such node */
 export function getNode(site: Site, nodeId: string): SiteNode {
   const node = site.nodes.find((candidate) => candidate.id === nodeId);
   if (node === undefined) {
     const known = site.nodes.map((candidate) => candidate.id).join(', ');
-    throw invalidDocument('node', [
+    throw invalidConfig('node', [
       { path: 'nodeId', problem: `the site has no node "${nodeId}"`, fix: `Use one of ${known}.` },
     ]);
   }
   return node;
 }
 
-/** The other full node of the same place, with which a node keeps live state and service addresses. */
+/** Returns the other full node at the same location, with which this node shares live state and service addresses. */
 export function findPartner(site: Site, nodeId: string): SiteNode | undefined {
   const node = getNode(site, nodeId);
   return site.nodes.find(
@@ -27,7 +30,10 @@ export function findPartner(site: Site, nodeId: string): SiteNode | undefined {
   );
 }
 
-/** 0, 1, ... over the full nodes in order of their own addresses, the same on every node whatever the document's order. */
+/**
+ * Returns the node's zero-based index among the full nodes, sorted by node address. It does not depend on their order
+ * in the config.
+ */
 export function fullNodeIndex(site: Site, nodeId: string): number {
   const full = site.nodes
     .filter((node) => node.role === 'full')
@@ -35,12 +41,12 @@ export function fullNodeIndex(site: Site, nodeId: string): number {
   return full.findIndex((node) => node.id === nodeId);
 }
 
-/** VRRP's number of the address of a home; the same on both partners. */
+/** Returns the VRRP router ID of a home node's service address. It is the same on both partners. */
 export function virtualRouterId(site: Site, home: string): number {
   return site.vrrp.routerIdBase + fullNodeIndex(site, home);
 }
 
-/** Of a node and its partner, by their homes. */
+/** Returns the service addresses of a node and its partner, keyed by home node ID. */
 export function serviceAddressesOf(site: Site, nodeId: string): ReadonlyMap<string, string> {
   const homes = [getNode(site, nodeId), findPartner(site, nodeId)];
   return new Map(
@@ -48,17 +54,22 @@ export function serviceAddressesOf(site: Site, nodeId: string): ReadonlyMap<stri
   );
 }
 
-/** Interface of the media relays of both partners: on the service address of the home. */
+/** Returns the name of the rtpengine interface on a home node's service address. Both partners have it. */
 export function relayInterfaceOf(home: string): string {
   return `v${home}`;
 }
 
-/** Interface of the media relays of both partners: on the loopback, whoever has the service addresses. */
+/**
+ * Returns the name of a node's rtpengine loopback interface. Both partners have it, whichever holds the service
+ * addresses.
+ */
 export function relayLoopbackOf(nodeId: string): string {
   return `rec${nodeId}`;
 }
 
-/** Of the live state, in which the node's relay keeps its calls; the same number on both partners. */
+/**
+ * Returns the Redis database in which the node's rtpengine stores its calls. The number is the same on both partners.
+ */
 export function relayDatabaseOf(site: Site, nodeId: string): number {
   return fullNodeIndex(site, nodeId) + 1;
 }

@@ -1,42 +1,43 @@
 /**
- * Who works here and what each seat is for: the part of a telephony document that people change while the site runs. Pure.
+ * The staff config: the agents and the duties of each seat. This part of the telephony config can be changed at run
+ * time. Pure.
  */
 import { createHash } from 'node:crypto';
 import { configErrors } from '../errors.js';
-import type { Telephony, TelephonyCallTaker, TelephonySeat } from '../schema/telephony.js';
+import type { Telephony, TelephonyAgent, TelephonySeat } from '../schema/telephony.js';
 
-/** What of a seat belongs to the work, not to the phone. */
+/** The fields of a seat that describe its work rather than its phone. */
 export type SeatDuties = Pick<TelephonySeat, 'id' | 'departments' | 'skills' | 'takesEmergencies'>;
 
 export interface People {
-  readonly callTakers: readonly TelephonyCallTaker[];
+  readonly agents: readonly TelephonyAgent[];
   readonly seats: readonly SeatDuties[];
 }
 
 /**
- * Of what somebody has before him while he changes it: another one says that somebody else was quicker. The PIN counts, its
- * hash cannot be read from it.
+ * Returns a fingerprint of an agent or seat, used to detect concurrent edits. It covers the PIN hash but does not
+ * reveal it.
  */
-export function revisionOf(one: TelephonyCallTaker | SeatDuties): string {
+export function revisionOf(one: TelephonyAgent | SeatDuties): string {
   const fields = Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1));
   return createHash('sha256').update(JSON.stringify(fields)).digest('hex').slice(0, 16);
 }
 
-/** `seen`: the revision that somebody has changed; without it, whatever is there is changed. */
-export type PeopleChange = PeopleChangeKind & { readonly seen?: string };
+/** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
+export type StaffChange = StaffChangeKind & { readonly seen?: string };
 
-type PeopleChangeKind =
-  /** Without a PIN of its own the one from before stays. */
+type StaffChangeKind =
+  /** If `pinHash` is absent, the agent keeps the previous PIN. */
   | {
-      readonly kind: 'putCallTaker';
-      readonly callTaker: Omit<TelephonyCallTaker, 'pinHash'> & { pinHash?: string };
+      readonly kind: 'putAgent';
+      readonly agent: Omit<TelephonyAgent, 'pinHash'> & { pinHash?: string };
     }
-  | { readonly kind: 'removeCallTaker'; readonly id: string }
+  | { readonly kind: 'removeAgent'; readonly id: string }
   | { readonly kind: 'putSeat'; readonly seat: SeatDuties };
 
-export function peopleOf({ callTakers, seats }: Telephony): People {
+export function peopleOf({ agents, seats }: Telephony): People {
   return {
-    callTakers,
+    agents,
     seats: seats.map(({ id, departments, skills, takesEmergencies }) => ({
       id,
       departments,
@@ -46,50 +47,48 @@ export function peopleOf({ callTakers, seats }: Telephony): People {
   };
 }
 
-/** A seat whose phone is not there any more is left out; a new one keeps what it was set up with. */
-export function withPeople(telephony: Telephony, { callTakers, seats }: People): Telephony {
+/**
+ * Applies the staff config to a telephony config. Duties of removed seats are ignored, and new seats keep their
+ * installed duties.
+ */
+export function withStaff(telephony: Telephony, { agents, seats }: People): Telephony {
   const duties = new Map(seats.map((seat) => [seat.id, seat]));
   return {
     ...telephony,
-    callTakers: [...callTakers],
+    agents: [...agents],
     seats: telephony.seats.map((seat) => ({ ...seat, ...duties.get(seat.id) })),
   };
 }
 
-/** Who is new comes last. */
+/** Replaces the item with the same ID, or appends a new one. */
 function replace<T extends { readonly id: string }>(all: readonly T[], one: T): readonly T[] {
   return all.some(({ id }) => id === one.id)
     ? all.map((before) => (before.id === one.id ? one : before))
     : [...all, one];
 }
 
-/** @throws CONFIG_CHANGED_MEANWHILE when it is not what was seen, or not there any more */
-export function refuseChangedMeanwhile({ callTakers, seats }: People, change: PeopleChange): void {
+/** @throws CONFIG_CHANGED_MEANWHILE if the item has been changed or removed since the user saw it. */
+export function checkNoConflict({ agents, seats }: People, change: StaffChange): void {
   if (change.seen === undefined) return;
   const id =
-    change.kind === 'putSeat'
-      ? change.seat.id
-      : change.kind === 'putCallTaker'
-        ? change.callTaker.id
-        : change.id;
-  const now = (change.kind === 'putSeat' ? seats : callTakers).find((one) => one.id === id);
+    change.kind === 'putSeat' ? change.seat.id : change.kind === 'putAgent' ? change.agent.id : change.id;
+  const now = (change.kind === 'putSeat' ? seats : agents).find((one) => one.id === id);
   if (now === undefined || revisionOf(now) !== change.seen)
     throw configErrors.CONFIG_CHANGED_MEANWHILE({ what: id });
 }
 
-/** Names of accounts have no capitals: two that differ in them alone are one, and the check finds it twice. */
-function withPlainAccount<T extends Pick<TelephonyCallTaker, 'account'>>(callTaker: T): T {
-  const { account } = callTaker;
-  return account === undefined ? callTaker : { ...callTaker, account: account.toLowerCase() };
+/** Lower-cases the account name, so that validation reports names that differ only in case as duplicates. */
+function withLowerCaseAccount<T extends Pick<TelephonyAgent, 'account'>>(agent: T): T {
+  const { account } = agent;
+  return account === undefined ? agent : { ...agent, account: account.toLowerCase() };
 }
 
-export function changePeople(people: People, change: PeopleChange): People {
-  const { callTakers, seats } = people;
-  if (change.kind === 'putSeat') return { callTakers, seats: replace(seats, change.seat) };
-  if (change.kind === 'removeCallTaker')
-    return { callTakers: callTakers.filter(({ id }) => id !== change.id), seats };
-  const before = callTakers.find(({ id }) => id === change.callTaker.id);
-  const pinHash = change.callTaker.pinHash ?? before?.pinHash ?? '';
-  const changed = replace(callTakers, { ...change.callTaker, pinHash });
-  return { callTakers: changed.map(withPlainAccount), seats };
+export function changeStaff(people: People, change: StaffChange): People {
+  const { agents, seats } = people;
+  if (change.kind === 'putSeat') return { agents, seats: replace(seats, change.seat) };
+  if (change.kind === 'removeAgent') return { agents: agents.filter(({ id }) => id !== change.id), seats };
+  const before = agents.find(({ id }) => id === change.agent.id);
+  const pinHash = change.agent.pinHash ?? before?.pinHash ?? '';
+  const changed = replace(agents, { ...change.agent, pinHash });
+  return { agents: changed.map(withLowerCaseAccount), seats };
 }

@@ -1,4 +1,4 @@
-/** Where a number is called over a trunk. Pure. */
+/** Returns the SIP URI for calling a number over a trunk. Pure. */
 import type { TelephonyTrunk } from '../schema/telephony.js';
 
 export function trunkUri({ host, port, transport }: TelephonyTrunk, number: string): string {

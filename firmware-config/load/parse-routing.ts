@@ -1,16 +1,19 @@
-/** Reads a routing document: defaults, schema, then everything that no schema can say. Pure. */
+/**
+ * Parses a routing config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
+ * Pure.
+ */
 import { normalisePattern, type NumberPlan } from '../../cluster/base/telephone-number.js';
-import { checkTwice, isOnCircle } from '../validate/check-lists.js';
+import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
-import { deepFreeze, invalidDocument, type Problem } from '../validate/problems.js';
-import { RoutingDocumentSchema, type Routing } from '../schema/routing.js';
+import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
+import { RoutingConfigSchema, type Routing } from '../schema/routing.js';
 
 interface Reference {
   readonly path: string;
   readonly departmentId: string | undefined;
 }
 
-/** Each place where a department is named. */
+/** Yields every reference to a department. */
 function* references(routing: Routing): Generator<Reference> {
   const at = (list: string, index: number, field: string): string => `${list}[${String(index)}].${field}`;
   for (const [index, { closedTo }] of routing.departments.entries())
@@ -37,11 +40,11 @@ function checkReferences(routing: Routing): Problem[] {
   });
 }
 
-/** Of two equal numbers the second would never be asked. */
+/** Reports duplicates. The second of two rules for the same number would never match. */
 function checkUnique(routing: Routing): Problem[] {
   const lists = ['departments', 'numbers', 'callers', 'keys', 'words', 'outbound'] as const;
   const ids = lists.flatMap((list) =>
-    checkTwice(
+    checkDuplicates(
       list,
       'id',
       routing[list].map((one) => one.id),
@@ -49,7 +52,7 @@ function checkUnique(routing: Routing): Problem[] {
     ),
   );
   const numbers = (['numbers', 'callers', 'outbound'] as const).flatMap((list) =>
-    checkTwice(
+    checkDuplicates(
       list,
       'number',
       routing[list].map((one) => one.number),
@@ -57,7 +60,7 @@ function checkUnique(routing: Routing): Problem[] {
     ),
   );
   const keys = routing.keys.map(({ key, departmentId }) => `${key} ${departmentId ?? 'everywhere'}`);
-  return [...ids, ...numbers, ...checkTwice('keys', 'key', keys, 'Remove one of the two.')];
+  return [...ids, ...numbers, ...checkDuplicates('keys', 'key', keys, 'Remove one of the two.')];
 }
 
 function checkEmergency(routing: Routing): Problem[] {
@@ -91,11 +94,11 @@ function checkHours(routing: Routing): Problem[] {
   });
 }
 
-/** A closed department that leads back to itself leaves its callers nowhere. */
-function checkCircles(routing: Routing): Problem[] {
+/** Reports `closedTo` cycles, which would leave after-hours callers without a destination. */
+function checkCycles(routing: Routing): Problem[] {
   const next = new Map(routing.departments.map(({ id, closedTo }) => [id, closedTo]));
   return routing.departments.flatMap(({ id }, index) => {
-    if (!isOnCircle(id, next)) return [];
+    if (!isInCycle(id, next)) return [];
     const problem = 'leads back to the same department';
     const fix = 'Let one department on the way be open day and night, or leave out its "closedTo".';
     return [{ path: `departments[${String(index)}].closedTo`, problem, fix }];
@@ -103,8 +106,8 @@ function checkCircles(routing: Routing): Problem[] {
 }
 
 /**
- * People write numbers as they dial them; calls are compared in normal form. Where that has a rule already the other spelling
- * stays, and is never asked: a document that was accepted once must not be refused.
+ * Normalises the rules' numbers, which users write as they dial them. If the normal form already has a rule, the
+ * duplicate keeps its spelling and never matches, because a config that was once accepted must not be rejected.
  */
 function withNormalNumbers<T extends { readonly number: string }>(
   rules: readonly T[],
@@ -119,10 +122,10 @@ function withNormalNumbers<T extends { readonly number: string }>(
   });
 }
 
-/** @throws CONFIG_INVALID with every problem: path, what is wrong, what to write instead */
+/** @throws CONFIG_INVALID, listing every problem with its path and fix. */
 export function parseRouting(input: unknown): Routing {
-  const { document, problems } = checkAgainstSchema(RoutingDocumentSchema, input);
-  if (problems.length > 0) throw invalidDocument('routing', problems);
+  const { document, problems } = checkAgainstSchema(RoutingConfigSchema, input);
+  if (problems.length > 0) throw invalidConfig('routing', problems);
   const written = document as Routing;
   const { numberPlan: plan } = written;
   const routing = {
@@ -136,8 +139,8 @@ export function parseRouting(input: unknown): Routing {
     ...checkUnique(routing),
     ...checkEmergency(routing),
     ...checkHours(routing),
-    ...checkCircles(routing),
+    ...checkCycles(routing),
   ];
-  if (found.length > 0) throw invalidDocument('routing', found);
+  if (found.length > 0) throw invalidConfig('routing', found);
   return deepFreeze(routing);
 }

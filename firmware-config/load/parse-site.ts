@@ -1,19 +1,22 @@
-/** Reads a site document: defaults, schema, then everything that no schema can say. Pure. */
+/**
+ * Parses a site config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
+ * Pure.
+ */
 import { DEFAULTS } from '../defaults/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkSignIn } from '../validate/check-sign-in.js';
-import { deepFreeze, invalidDocument, type Problem } from '../validate/problems.js';
-import { SiteDocumentSchema, type SiteNode } from '../schema/site.js';
+import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
+import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
 import type { Site } from '../derive/site-nodes.js';
 
-/** How many nodes of which kind a layout has. An odd number of voters in each. */
+/** Number of nodes per location in each layout. Every layout has an odd number of voters. */
 const LAYOUTS = {
   'pair+dr': { site: 2, dr: 1, witness: 0 },
   'two-two-one': { site: 2, dr: 2, witness: 1 },
 } as const;
 
-function checkPlaces(site: Site): Problem[] {
+function checkLocations(site: Site): Problem[] {
   const problems: Problem[] = [];
   for (const [index, place] of site.places.entries()) {
     const path = `places[${String(index)}]`;
@@ -45,7 +48,7 @@ function checkPlaces(site: Site): Problem[] {
   return problems;
 }
 
-function checkNodePlace(site: Site, node: SiteNode, path: string): Problem[] {
+function checkNodeLocation(site: Site, node: SiteNode, path: string): Problem[] {
   const place = site.places.find((candidate) => candidate.id === node.place);
   if (place === undefined) {
     return [
@@ -92,7 +95,7 @@ function checkNodePlace(site: Site, node: SiteNode, path: string): Problem[] {
   return problems;
 }
 
-/** Names and addresses that stand twice, gateways included. */
+/** Reports duplicate names and addresses, including gateways. */
 function checkUnique(site: Site): Problem[] {
   const problems: Problem[] = [];
   const names = new Map<string, string>();
@@ -153,7 +156,7 @@ function checkPorts(site: Site): Problem[] {
     });
   }
   const taken = new Map<number, string>();
-  // In the order of the defaults, so that which of two equal ports is named does not depend on the input's order.
+  // Iterate in the order of the defaults, so that the reported duplicate does not depend on the input order.
   for (const name of Object.keys(DEFAULTS.ports) as (keyof Site['ports'])[]) {
     const port = site.ports[name];
     const first = taken.get(port);
@@ -196,7 +199,7 @@ function checkRaft(site: Site): Problem[] {
   return problems;
 }
 
-/** A process that is told a zone which nobody knows goes by UTC. */
+/** Rejects an unknown time zone, with which a process would fall back to UTC. */
 function checkTimeZone({ timeZone }: Site): Problem[] {
   try {
     new Intl.DateTimeFormat('en', { timeZone });
@@ -208,16 +211,16 @@ function checkTimeZone({ timeZone }: Site): Problem[] {
 }
 
 /**
- * @returns the complete document, frozen
- * @throws CONFIG_INVALID with every problem in `details.problems` (Problem[]) and one line each in its message
+ * @returns The complete config, frozen.
+ * @throws CONFIG_INVALID, with every problem in `details.problems` (Problem[]) and as one line of the message.
  */
 export function parseSite(input: unknown): Site {
-  const { document, problems } = checkAgainstSchema(SiteDocumentSchema, input);
-  if (problems.length > 0) throw invalidDocument('site', problems);
+  const { document, problems } = checkAgainstSchema(SiteConfigSchema, input);
+  if (problems.length > 0) throw invalidConfig('site', problems);
   const site = document as Site;
   const found = [
-    ...checkPlaces(site),
-    ...site.nodes.flatMap((node, index) => checkNodePlace(site, node, `nodes[${String(index)}]`)),
+    ...checkLocations(site),
+    ...site.nodes.flatMap((node, index) => checkNodeLocation(site, node, `nodes[${String(index)}]`)),
     ...checkUnique(site),
     ...checkLayout(site),
     ...checkPorts(site),
@@ -225,6 +228,6 @@ export function parseSite(input: unknown): Site {
     ...checkTimeZone(site),
     ...checkSignIn(site.signIn),
   ];
-  if (found.length > 0) throw invalidDocument('site', found);
+  if (found.length > 0) throw invalidConfig('site', found);
   return deepFreeze(site);
 }

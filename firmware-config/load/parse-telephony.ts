@@ -1,19 +1,22 @@
-/** Reads a telephony document: defaults, schema, then everything that no schema can say. Pure. */
+/**
+ * Parses a telephony config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
+ * Pure.
+ */
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { deepFreeze, invalidDocument } from '../validate/problems.js';
-import { TelephonyDocumentSchema, type Telephony } from '../schema/telephony.js';
+import { deepFreeze, invalidConfig } from '../validate/problems.js';
+import { TelephonyConfigSchema, type Telephony } from '../schema/telephony.js';
 
 /**
- * @param context the routing and the site that it is used with
- * @returns the complete document, frozen
- * @throws CONFIG_INVALID with every problem: path, what is wrong, what to write instead
+ * @param context The routing and site configs that it is used with.
+ * @returns The complete config, frozen.
+ * @throws CONFIG_INVALID, listing every problem with its path and fix.
  */
 export function parseTelephony(input: unknown, context: TelephonyContext): Telephony {
-  const { document, problems } = checkAgainstSchema(TelephonyDocumentSchema, input);
-  if (problems.length > 0) throw invalidDocument('telephony', problems);
+  const { document, problems } = checkAgainstSchema(TelephonyConfigSchema, input);
+  if (problems.length > 0) throw invalidConfig('telephony', problems);
   const telephony = document as Telephony;
   const found = checkTelephony(telephony, context);
-  if (found.length > 0) throw invalidDocument('telephony', found);
+  if (found.length > 0) throw invalidConfig('telephony', found);
   return deepFreeze(telephony);
 }

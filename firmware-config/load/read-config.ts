@@ -1,29 +1,29 @@
 /**
- * Reads the documents that a process of a node is started with. What was checked when it was rendered is not checked
- * again: the checking library costs half a second of a core at every start, and a process of the call path that
- * crashed is missed for as long.
+ * Reads the configs with which a node's processes start. A config that was validated when it was rendered is not
+ * validated again: loading the validator costs half a second of CPU, which would delay the restart of a crashed
+ * call-handling process by as much.
  */
 import { readFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { configErrors } from '../errors.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
-import { deepFreeze, invalidDocument, type DocumentKind } from '../validate/problems.js';
+import { deepFreeze, invalidConfig, type ConfigKind } from '../validate/problems.js';
 import { openSealed } from './sealed-config.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { SiteNode } from '../schema/site.js';
 import type { Telephony } from '../schema/telephony.js';
 
 export interface Documents {
   readonly site: Site;
-  readonly node: NodeDocument;
-  /** This node as the site document has it. */
+  readonly node: NodeConfig;
+  /** This node's entry in the site config. */
   readonly own: SiteNode;
 }
 
-/** What call control is started with. */
-export interface ApplianceDocuments extends Documents {
+/** The configs with which call control starts. */
+export interface ApplianceConfigs extends Documents {
   readonly telephony: Telephony;
   readonly routing: Routing;
 }
@@ -32,8 +32,8 @@ function reason(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** @returns the path of each document, by its name */
-function parseArguments<Kind extends DocumentKind>(
+/** @returns The path of each config, keyed by kind. */
+function parseArguments<Kind extends ConfigKind>(
   args: readonly string[],
   kinds: readonly Kind[],
 ): Readonly<Record<Kind, string>> {
@@ -50,7 +50,7 @@ function parseArguments<Kind extends DocumentKind>(
   return values as Readonly<Record<Kind, string>>;
 }
 
-async function readJson(kind: DocumentKind, path: string): Promise<unknown> {
+async function readJson(kind: ConfigKind, path: string): Promise<unknown> {
   try {
     return JSON.parse(await readFile(path, 'utf8')) as unknown;
   } catch (error) {
@@ -58,9 +58,9 @@ async function readJson(kind: DocumentKind, path: string): Promise<unknown> {
   }
 }
 
-/** @param loadParser loaded only for a document whose seal is missing or broken */
-async function readDocument<T>(
-  kind: DocumentKind,
+/** @param loadParser Called only if the config's seal is missing or invalid. */
+async function readConfig<T>(
+  kind: ConfigKind,
   path: string,
   loadParser: () => Promise<(input: unknown) => T>,
 ): Promise<T> {
@@ -72,63 +72,63 @@ async function readDocument<T>(
 
 /** @throws CONFIG_UNREADABLE, CONFIG_INVALID */
 export function readSite(path: string): Promise<Site> {
-  return readDocument('site', path, async () => (await import('./parse-site.js')).parseSite);
+  return readConfig('site', path, async () => (await import('./parse-site.js')).parseSite);
 }
 
 async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>): Promise<Documents> {
   const site = await readSite(paths.site);
-  const node = await readDocument(
-    'node',
-    paths.node,
-    async () => (await import('./parse-node.js')).parseNode,
-  );
+  const node = await readConfig('node', paths.node, async () => (await import('./parse-node.js')).parseNode);
   return { site, node, own: getNode(site, node.nodeId) };
 }
 
 /**
- * @param args what follows the program's name: `--site FILE --node FILE`
+ * Reads the site and node configs.
+ * @param args The command-line arguments: `--site FILE --node FILE`.
  * @throws CONFIG_BAD_ARGUMENT, CONFIG_UNREADABLE, CONFIG_INVALID
  */
-export async function readDocuments(args: readonly string[]): Promise<Documents> {
+export async function readConfigs(args: readonly string[]): Promise<Documents> {
   return readSiteAndNode(parseArguments(args, ['site', 'node']));
 }
 
-/** The seal says that it was checked, but not with which routing and site. */
-function checkFit(telephony: Telephony, context: TelephonyContext): void {
+/**
+ * The seal proves that the config was validated, but not against which routing and site configs, so check that again.
+ */
+function checkConsistency(telephony: Telephony, context: TelephonyContext): void {
   const problems = checkTelephony(telephony, context);
-  if (problems.length > 0) throw invalidDocument('telephony', problems);
+  if (problems.length > 0) throw invalidConfig('telephony', problems);
 }
 
-export interface CallDocumentPaths {
+export interface CallConfigPaths {
   readonly telephony: string;
   readonly routing: string;
 }
 
 /** @throws CONFIG_UNREADABLE, CONFIG_INVALID */
-export async function readCallDocuments(
-  paths: CallDocumentPaths,
+export async function readCallConfigs(
+  paths: CallConfigPaths,
   site: Site,
-): Promise<Pick<ApplianceDocuments, 'telephony' | 'routing'>> {
-  const routing = await readDocument(
+): Promise<Pick<ApplianceConfigs, 'telephony' | 'routing'>> {
+  const routing = await readConfig(
     'routing',
     paths.routing,
     async () => (await import('./parse-routing.js')).parseRouting,
   );
   const context = { routing, site };
-  const telephony = await readDocument('telephony', paths.telephony, async () => {
+  const telephony = await readConfig('telephony', paths.telephony, async () => {
     const { parseTelephony } = await import('./parse-telephony.js');
     return (input) => parseTelephony(input, context);
   });
-  checkFit(telephony, context);
+  checkConsistency(telephony, context);
   return { telephony, routing };
 }
 
 /**
- * @param args `--site FILE --node FILE --telephony FILE --routing FILE`
- * @throws as readDocuments
+ * Reads all four configs for call control.
+ * @param args The command-line arguments: `--site FILE --node FILE --telephony FILE --routing FILE`.
+ * @throws The same errors as `readConfigs`.
  */
-export async function readApplianceDocuments(args: readonly string[]): Promise<ApplianceDocuments> {
+export async function readApplianceConfigs(args: readonly string[]): Promise<ApplianceConfigs> {
   const paths = parseArguments(args, ['site', 'node', 'telephony', 'routing']);
   const documents = await readSiteAndNode(paths);
-  return { ...documents, ...(await readCallDocuments(paths, documents.site)) };
+  return { ...documents, ...(await readCallConfigs(paths, documents.site)) };
 }

@@ -1,35 +1,42 @@
 /**
- * A document that was checked carries a seal: the digest of its content under the release of the schemas. Who reads
- * an unchanged one need not check it again; one that a person has edited is checked. It guards against mistakes, not
- * against people: whoever may write the file may also seal it. Pure.
+ * A validated config carries a seal: a digest of its content and the schema release. An unchanged config need not be
+ * validated again, while an edited one is. The seal guards against mistakes, not attacks, because write access to the
+ * file is enough to forge it. Pure.
  *
  *     { "seal": "<sha256 in hex>", "document": { ... } }
  */
 import { createHash } from 'node:crypto';
-import type { DocumentKind } from '../validate/problems.js';
+import type { ConfigKind } from '../validate/problems.js';
 
-/** Raised whenever a schema changes (a test compares), so that a document of another release is checked again. */
+/**
+ * Increment this whenever a schema changes (a test enforces it), so that a config from another release is validated
+ * again.
+ */
 export const SCHEMA_RELEASE = 15;
 
-function digest(kind: DocumentKind, document: unknown): string {
+function digest(kind: ConfigKind, document: unknown): string {
   const text = `${kind} ${String(SCHEMA_RELEASE)} ${JSON.stringify(document)}`;
   return createHash('sha256').update(text).digest('hex');
 }
 
-/** @param document complete and checked, as parseSite and its like return it. @returns the text of the file */
-export function sealDocument(kind: DocumentKind, document: object): string {
+/**
+ * Seals a config.
+ * @param document A complete, validated config, as returned by `parseSite` and the other parsers.
+ * @returns The text of the file.
+ */
+export function sealConfig(kind: ConfigKind, document: object): string {
   return `${JSON.stringify({ seal: digest(kind, document), document }, undefined, 2)}\n`;
 }
 
-export interface OpenedDocument {
-  /** Without its seal, if there was one. */
+export interface OpenedConfig {
+  /** The config without its seal. */
   readonly document: unknown;
-  /** True: it was checked under this release and nobody has changed it. */
+  /** True if the config was validated by this schema release and has not changed since. */
   readonly isSealed: boolean;
 }
 
-/** @param input the parsed JSON of a file, with or without a seal */
-export function openSealed(kind: DocumentKind, input: unknown): OpenedDocument {
+/** @param input The parsed JSON of a file, with or without a seal. */
+export function openSealed(kind: ConfigKind, input: unknown): OpenedConfig {
   if (typeof input !== 'object' || input === null || !('seal' in input) || !('document' in input)) {
     return { document: input, isSealed: false };
   }

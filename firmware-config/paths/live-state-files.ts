@@ -1,16 +1,19 @@
-/** Files by which the processes of a node reach live state, and its copy the partner's. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/**
+ * Paths of the credentials with which a node's processes access live state, and its replica accesses the partner's.
+ * Pure.
+ */
+import type { NodeConfig } from '../schema/node.js';
 
 export interface LiveStateFiles {
-  /** What both Redis of the pair show each other, and the only one that they believe. */
+  /** The certificate that the Redis instances of the pair present to each other, and the only one that they trust. */
   readonly certificate: string;
   readonly key: string;
-  /** The same password in a file for each user that needs it: no group has all of them. */
+  /** The same password is stored in one file per user, because no group contains all of them. */
   readonly passwordOfEngine: string;
   readonly passwordOfNode: string;
 }
 
-export function liveStateFiles({ paths: { config } }: NodeDocument): LiveStateFiles {
+export function liveStateFiles({ paths: { config } }: NodeConfig): LiveStateFiles {
   return {
     certificate: `${config}/live-state-certificate.pem`,
     key: `${config}/live-state-key.pem`,

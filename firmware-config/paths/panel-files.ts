@@ -1,31 +1,39 @@
-/** Where the panel of a node keeps its keys and what it knows of people. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Paths of the panel's keys and account data on a node. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 
 export interface PanelFiles {
-  /** On the disk, and the panel's own. */
+  /** On disk, and private to the panel. */
   readonly folder: string;
   readonly runFolder: string;
-  /** Signs the sessions of this node. */
+  /** Signs this node's session tokens. */
   readonly tokenKey: string;
-  /** In use: the hospital's if it has given us one, else the site's. */
+  /** The key in use: the hospital's own if it has supplied one, otherwise the site's. */
   readonly tlsKey: string;
   readonly tlsCertificate: string;
   readonly hospitalKey: string;
   readonly hospitalCertificate: string;
   readonly siteTlsKey: string;
   readonly siteTlsCertificate: string;
-  /** The last known accounts, with hashes of passwords. */
+  /** The last known accounts, including password hashes. */
   readonly copy: string;
-  /** What is heard in place of built-in prompts, each by its content: `<sha256>.wav`. Call control and the relay read it. */
+  /**
+   * Custom recordings that replace built-in prompts, named by content as `<sha256>.wav`. Call control and rtpengine
+   * read them.
+   */
   readonly recordings: string;
-  /** `{"zh-CN/greeting": "<sha256>"}`, replaced as a whole; names only what is here. */
+  /**
+   * An index such as `{"zh-CN/greeting": "<sha256>"}`. It is replaced atomically and lists only files that are present.
+   */
   readonly recordingsIndex: string;
-  /** Of which the code is made that makes the first account: the panel's, on tmpfs, and as it was rendered. */
+  /**
+   * The key from which the one-time code for the first account is derived. This is the panel's copy on tmpfs;
+   * `siteFirstCodeKey` is the rendered file.
+   */
   readonly firstCodeKey: string;
   readonly siteFirstCodeKey: string;
 }
 
-export function panelFiles(node: NodeDocument): PanelFiles {
+export function panelFiles(node: NodeConfig): PanelFiles {
   const [folder, runFolder] = [`${node.paths.data}/admin`, `${node.paths.run}/admin`];
   return {
     folder,

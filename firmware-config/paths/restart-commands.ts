@@ -1,9 +1,9 @@
 /**
- * How an order to restart a service gets to root: who takes it may restart nothing itself, and puts a file with the service's
- * name into this folder. Pure.
+ * The directory through which restart requests reach root. The node service may not restart anything itself, so it
+ * creates a file here that is named after the service. Pure.
  */
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 
-export function restartFolder(node: NodeDocument): string {
+export function restartFolder(node: NodeConfig): string {
   return `${node.paths.run}/restart`;
 }

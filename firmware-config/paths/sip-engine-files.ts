@@ -1,29 +1,31 @@
-/** Files of the SIP engine, and those by which others reach it. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Paths of the SIP engine's files, including those that other processes use to reach it. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 
 export interface SipEngineFiles {
   readonly configuration: string;
-  /** Users of the phones with the hashes of their passwords. */
+  /** The phones' SIP users with their password hashes. */
   readonly users: string;
-  /** Key of the nonces, the same on both partners. */
+  /** Key for digest nonces, identical on both partners. */
   readonly nonceKey: string;
-  /** Of session tickets, the same on both partners: either resumes a phone's TLS. */
+  /** TLS session ticket keys, identical on both partners so that either can resume a phone's session. */
   readonly ticketKeys: string;
-  /** Of requests that the engines hand to each other, and of calls that they stay in. */
+  /** Key that authenticates the requests that the engines forward to each other, and the calls that they proxy. */
   readonly proxyKey: string;
-  /** On the disk, and the engine's own. */
+  /** On disk, and private to the engine. */
   readonly dataFolder: string;
-  /** Of the node's own making, where the node document names no others. */
+  /** The generated key and certificate, used unless the node config names others. */
   readonly tlsKey: string;
   readonly tlsCertificate: string;
-  /** On tmpfs; call control may look into it. */
+  /** On tmpfs, and readable by call control. */
   readonly folder: string;
-  /** What an application says first at the control port: made on this node, anew at each boot. */
+  /**
+   * The secret with which an application authenticates at the control port. It is generated on this node at every boot.
+   */
   readonly controlSecret: string;
   readonly adminSocket: string;
 }
 
-export function sipEngineFiles({ paths }: NodeDocument): SipEngineFiles {
+export function sipEngineFiles({ paths }: NodeConfig): SipEngineFiles {
   const [folder, dataFolder] = [`${paths.run}/sip-engine`, `${paths.data}/sip-engine`];
   return {
     configuration: `${paths.config}/sip-engine.json`,

@@ -1,9 +1,9 @@
 /**
- * Where a node's processes read whether it is an island (cluster/site-role): `island`, `fenced` or `full`. In the folder of sockets, which a
- * restart of a process leaves and a power cut does not. Pure.
+ * Path of the file from which a node's processes read its site role (cluster/standing): `island`, `fenced` or `full`.
+ * It is in the run directory, which survives a process restart but not a power cut. Pure.
  */
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 
-export function standingFile(node: NodeDocument): string {
+export function siteRoleFile(node: NodeConfig): string {
   return `${node.paths.run}/node/standing`;
 }

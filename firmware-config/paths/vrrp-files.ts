@@ -1,21 +1,21 @@
-/** Files by which keepalived and the node service talk, all in one folder on tmpfs. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Paths of the files through which keepalived and the node service communicate, all in one tmpfs directory. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 
 export interface VrrpFiles {
   readonly folder: string;
   readonly pid: string;
   readonly childPid: string;
-  /** keepalived writes its changes of state here, one line each. */
+  /** keepalived writes its state changes here, one per line. */
   readonly notifyFifo: string;
-  /** What the node service read there last; gone after a start of keepalived. */
+  /** The last states that the node service read from the FIFO. Deleted when keepalived starts. */
   readonly lastStates: string;
-  /** Why keepalived must not start here (services/reject-duplicate-node.ts); empty: nothing speaks against it. */
+  /** Holds the reason why keepalived must not start here (services/refuse-twin.ts). Empty if it may start. */
   readonly verdict: string;
-  /** The file whose number is added to the base priority of the instance of a home's address. */
+  /** The track file of a home node's address. Its number is added to the instance's base priority. */
   weight(home: string): string;
 }
 
-export function vrrpFiles(node: NodeDocument): VrrpFiles {
+export function vrrpFiles(node: NodeConfig): VrrpFiles {
   const folder = `${node.paths.run}/vrrp`;
   return {
     folder,
@@ -28,7 +28,7 @@ export function vrrpFiles(node: NodeDocument): VrrpFiles {
   };
 }
 
-/** keepalived's name for the address of a home. */
+/** Returns the name of the keepalived instance for a home node's address. */
 export function vrrpInstance(home: string): string {
   return `V${home}`;
 }

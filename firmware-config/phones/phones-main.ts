@@ -1,22 +1,22 @@
 /**
- * Writes the settings of desk phones, with both service addresses and DR.
+ * Writes provisioning files for desk phones, with both service addresses and the DR site.
  *
  *     node dist/firmware-config/phones/phones-main.js SITE.json --telephony FILE --routing FILE \
  *       --phones LIST --kind yealink|baresip [--authority URL] --to DIR
  *
- * LIST has a line for each phone: its extension and its password, in clear; the telephony document has hashes alone.
- * URL is where a Yealink phone gets the certificate of the authority that signed those of the nodes.
+ * LIST has one line per phone with its extension and plain-text password, because the telephony config holds only
+ * hashes. URL is where a Yealink phone downloads the certificate of the CA that signed the nodes' certificates.
  */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { configErrors } from '../errors.js';
-import { readCallDocuments, readSite } from '../load/read-config.js';
+import { readCallConfigs, readSite } from '../load/read-config.js';
 import { planPhones, type Phone, type PhoneSecret } from './plan-phones.js';
 import { renderBaresip, renderYealink } from './render-phone.js';
 
-/** The name of the file, and what is in it. */
+/** Renderers by phone type. Each returns a file name and its contents. */
 const KINDS: Readonly<
   Record<string, (phone: Phone, authority?: string) => readonly [name: string, content: string]>
 > = {
@@ -55,7 +55,7 @@ async function main(): Promise<number> {
     return 2;
   }
   const site = await readSite(sitePath);
-  const calls = await readCallDocuments({ telephony, routing }, site);
+  const calls = await readCallConfigs({ telephony, routing }, site);
   const planned = planPhones(site, calls.telephony, readList(await readFile(phones, 'utf8')));
   await mkdir(to, { recursive: true });
   for (const [name, content] of planned.map((phone) => render(phone, authority)))

@@ -1,8 +1,8 @@
 /**
- * Where a desk phone registers: at both service addresses of the site all the time, so that it can be called and can call
- * whichever node dies, and at DR for the day on which there is no site. Pure.
+ * Plans where each desk phone registers: permanently at both service addresses, so that it keeps working whichever node
+ * fails, and at the DR site in case the primary site is lost. Pure.
  */
-import { invalidDocument, type Problem } from '../validate/problems.js';
+import { invalidConfig, type Problem } from '../validate/problems.js';
 import type { Telephony, TelephonySeat } from '../schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
@@ -13,14 +13,14 @@ export interface Phone {
   readonly password: string;
   /** Signalling over TLS, media as SRTP. */
   readonly isEncrypted: boolean;
-  /** Service addresses of the site, that of the node which dispatches the seat first. */
+  /** Service addresses of the primary site, starting with that of the node that dispatches the seat. */
   readonly servers: readonly string[];
   readonly drServers: readonly string[];
-  /** At each of them. */
+  /** The SIP port of all servers. */
   readonly port: number;
 }
 
-/** What a phone is given and no document has. */
+/** A phone's plain-text password, which no config contains. */
 export interface PhoneSecret {
   readonly extension: string;
   readonly password: string;
@@ -53,7 +53,7 @@ function findProblem(
   };
 }
 
-/** @throws CONFIG_INVALID for a phone that could not register */
+/** @throws CONFIG_INVALID if a phone would be unable to register. */
 export function planPhones(
   site: Site,
   telephony: Telephony,
@@ -61,7 +61,7 @@ export function planPhones(
 ): readonly Phone[] {
   const { seats, realm } = telephony;
   const problems = secrets.flatMap((secret) => findProblem(secret, seats, realm) ?? []);
-  if (problems.length > 0) throw invalidDocument('telephony', problems);
+  if (problems.length > 0) throw invalidConfig('telephony', problems);
   const phoneOf = (
     { extension, password }: PhoneSecret,
     { user, media, dispatchNode }: TelephonySeat,

@@ -1,9 +1,14 @@
-/** Settings of phones that were looked up at their makers, or tried: one function for each kind. Pure. */
+/**
+ * Renders phone settings, with one function per phone type. The settings come from the vendors' documentation or from
+ * testing. Pure.
+ */
 import type { Phone } from './plan-phones.js';
 
-/** Within the 60 to 120 s that the registrar grants: a phone that lost its flow is back in that time. */
+/**
+ * Within the 60 to 120 s that the registrar grants. A phone that has lost its flow registers again within this time.
+ */
 const EXPIRES_SECONDS = 90;
-/** Yealink: UDP, TLS. */
+/** Yealink's codes for the transports. */
 const YEALINK_TRANSPORTS = { udp: 0, tls: 2 } as const;
 
 type Settings = readonly (readonly [key: string, value: string | number])[];
@@ -32,7 +37,7 @@ function yealinkAccount(phone: Phone, number: number, label: string, servers: re
     ['auth_name', phone.user],
     ['password', phone.password],
     ...servers.flatMap((server, index) => yealinkServer(phone, server, index)),
-    // Registered at both at the same time; a call goes to the second when the first is silent.
+    // Register with both servers at once. A call goes to the second if the first does not respond.
     ['fallback.redundancy_type', 0],
     ['srtp_encryption', phone.isEncrypted ? 2 : 0],
     ['subscribe_mwi', 1],
@@ -41,24 +46,24 @@ function yealinkAccount(phone: Phone, number: number, label: string, servers: re
 }
 
 /**
- * A phone as it comes refuses a certificate for which nobody vouches, as those are that the nodes make themselves
- * (Administrator's Guide, "Transport Layer Security"; www.manualslib.com/manual/1260634 page 874).
+ * By default the phone rejects untrusted certificates, such as the nodes' self-signed ones (Administrator's Guide,
+ * "Transport Layer Security"; www.manualslib.com/manual/1260634 page 874).
  */
 function yealinkTrust(authorityUrl: string | undefined): Settings {
   if (authorityUrl === undefined) return [['static.security.trust_certificates', 0]];
   return [
     ['static.trusted_certificates.url', authorityUrl],
-    // It, and those that the phone came with: the settings may come over HTTPS from somebody else.
+    // Trust the factory CAs as well, because the settings may be provisioned over HTTPS from another server.
     ['static.security.ca_cert', 2],
     ['static.security.trust_certificates', 1],
   ];
 }
 
 /**
- * Yealink T2, T4, T5 (Auto Provisioning Guide, "Server Redundancy"): two servers for an account, so that DR is a line of
- * its own.
- *
- * @param authorityUrl where the phone gets the certificate of who signed those of the nodes; without it, it believes any
+ * Renders settings for Yealink T2, T4 and T5 phones (Auto Provisioning Guide, "Server Redundancy"). An account has only
+ * two servers, so the DR site gets a separate line.
+ * @param authorityUrl Where the phone downloads the certificate of the CA that signed the nodes' certificates. Without
+ *   it, the phone trusts any certificate.
  */
 export function renderYealink(phone: Phone, authorityUrl?: string): string {
   const trust = phone.isEncrypted ? writeLines(yealinkTrust(authorityUrl)) : '';
@@ -68,7 +73,10 @@ export function renderYealink(phone: Phone, authorityUrl?: string): string {
   return `#!version:1.0.0.1\n${trust}${site}${dr}`;
 }
 
-/** baresip 1.0: an account registers at one server. @param more parameters of the account, each with its ";" */
+/**
+ * Renders one account line for baresip 1.0, in which an account registers with one server.
+ * @param more Additional account parameters, each starting with ";".
+ */
 export function renderBaresipAccount(phone: Phone, server: string, more = ''): string {
   const transport = phone.isEncrypted ? ';transport=tls' : '';
   const media = phone.isEncrypted ? ';mediaenc=srtp-mand' : '';
@@ -76,7 +84,7 @@ export function renderBaresipAccount(phone: Phone, server: string, more = ''): s
   return `<sip:${phone.user}@${server}:${String(phone.port)}${transport}>;${login};regint=${String(EXPIRES_SECONDS)}${media}${more}`;
 }
 
-/** The file `accounts`. */
+/** Renders baresip's `accounts` file. */
 export function renderBaresip(phone: Phone): string {
   const servers = [...phone.servers, ...phone.drServers];
   return servers.map((server) => `${renderBaresipAccount(phone, server)}\n`).join('');

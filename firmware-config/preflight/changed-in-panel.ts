@@ -1,6 +1,7 @@
 /**
- * What people have changed in the panel, as call control of this machine keeps it (appliance/call-control/config/active-config.ts). Call control that is
- * started with documents which this does not fit forgets it and goes by its set-up: newer emergency numbers would lead nowhere.
+ * Checks new config files against the changes made in the panel, as the local call control stores them
+ * (appliance/accepted-document.ts). If the two conflict, call control discards the changes and uses its installed
+ * config, and recently added emergency numbers would stop working.
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -8,11 +9,11 @@ import { isOperatingError } from '../../cluster/base/errors.js';
 import { checkTogether } from '../validate/check-together.js';
 import { configErrors } from '../errors.js';
 import { peopleOf } from '../derive/staff.js';
-import type { ApplianceDocuments } from '../load/read-config.js';
+import type { ApplianceConfigs } from '../load/read-config.js';
 import { openSealed } from '../load/sealed-config.js';
 import { settingsOf } from '../derive/settings.js';
 
-/** @returns `given` where nobody has changed anything yet */
+/** @returns `given` if nothing has been changed in the panel yet. */
 async function readAccepted(
   kind: 'routing' | 'people' | 'settings',
   folder: string,
@@ -26,8 +27,8 @@ async function readAccepted(
 }
 
 /** @throws CONFIG_FORGETS_CHANGES */
-export async function refuseForgottenChanges(
-  { routing, telephony, site }: Pick<ApplianceDocuments, 'routing' | 'telephony' | 'site'>,
+export async function checkPanelChangesSurvive(
+  { routing, telephony, site }: Pick<ApplianceConfigs, 'routing' | 'telephony' | 'site'>,
   folder: string,
 ): Promise<void> {
   const changed = {

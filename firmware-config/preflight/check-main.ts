@@ -1,13 +1,14 @@
 /**
- * Checks whether this machine is fit to be a node and its documents leave no caller alone, and writes what the node needs.
+ * Preflight check: verifies that this host can run as a node and that its configs leave no caller unserved, and renders
+ * the node's files.
  *
- *     node dist/firmware-config/preflight/check-main.js SITE.json NODE.json \
+ *     node dist/firmware-config/check/check-main.js SITE.json NODE.json \
  *       [--telephony FILE --routing FILE] [--render DIR]
  *
- * Prints "ok" and ends with 0, or one problem per line with its fix and ends with 1; 2 for wrong arguments. With
- * --render every rendered file is written below DIR, also when the machine has problems: the documents are in order then.
- * Only on another machine than the node's nothing is written to "/". A node that takes calls is rendered from four
- * documents, a witness from two.
+ * Prints "ok" and exits with 0, or prints one problem per line with its fix and exits with 1. Invalid arguments exit
+ * with 2. With --render, all files are written below DIR even if the host has problems, since the configs are valid by
+ * then. The exception is rendering to "/" on a host that is not this node. A full node is rendered from four configs, a
+ * witness from two.
  */
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -16,19 +17,19 @@ import { parseArgs } from 'node:util';
 import { RealClock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { describeProblem } from '../validate/problems.js';
-import { readCallDocuments, readDocuments, type CallDocumentPaths } from '../load/read-config.js';
+import { readCallConfigs, readConfigs, type CallConfigPaths } from '../load/read-config.js';
 import { renderNode } from '../render/render-node.js';
 import { renderSystem } from '../render/render-system.js';
 import { writeRendered } from '../render/write-rendered.js';
 import type { SiteNode } from '../schema/site.js';
-import { refuseForgottenChanges } from './changed-in-panel.js';
+import { checkPanelChangesSurvive } from './changed-in-panel.js';
 import { decideDispatchProblems } from './decide-dispatch-problems.js';
 import { decideNumberProblems } from './decide-number-problems.js';
 import { decidePasswordProblems } from './decide-password-problems.js';
-import { decideWorldProblems } from './decide-host-problems.js';
+import { decideHostProblems } from './decide-host-problems.js';
 import { refuseLeadingZeros } from './leading-zeros.js';
-import { readWorldFacts } from './read-host-facts.js';
-import type { WorldFacts } from './host-facts.js';
+import { readHostFacts } from './read-host-facts.js';
+import type { HostFacts } from './host-facts.js';
 
 const USAGE =
   'usage: check-main.js SITE.json NODE.json [--telephony FILE --routing FILE] [--render DIR]\n' +
@@ -37,11 +38,11 @@ const USAGE =
 interface CheckArguments {
   readonly site: string;
   readonly node: string;
-  readonly calls?: CallDocumentPaths;
+  readonly calls?: CallConfigPaths;
   readonly renderFolder?: string;
 }
 
-/** @returns undefined for arguments that are not understood */
+/** @returns Undefined if the arguments are invalid. */
 function findArguments(args: readonly string[]): CheckArguments | undefined {
   try {
     const text = { type: 'string' } as const;
@@ -59,8 +60,8 @@ function findArguments(args: readonly string[]): CheckArguments | undefined {
   }
 }
 
-/** Set up all the same, it would come up as a second node of that name, beside the one that lives. */
-function isOtherMachine({ interfaces }: WorldFacts, { address }: SiteNode): boolean {
+/** Whether this host lacks the node's address. Installing there would start a duplicate of the running node. */
+function isOtherMachine({ interfaces }: HostFacts, { address }: SiteNode): boolean {
   return ![...interfaces.values()].flat().includes(address);
 }
 
@@ -70,17 +71,17 @@ async function main(): Promise<number> {
     process.stderr.write(USAGE);
     return 2;
   }
-  const { site, node, own } = await readDocuments(['--site', args.site, '--node', args.node]);
-  const calls = args.calls === undefined ? undefined : await readCallDocuments(args.calls, site);
+  const { site, node, own } = await readConfigs(['--site', args.site, '--node', args.node]);
+  const calls = args.calls === undefined ? undefined : await readCallConfigs(args.calls, site);
   refuseLeadingZeros('site', site);
   refuseLeadingZeros('telephony', calls?.telephony);
   if (args.renderFolder !== undefined && own.role === 'full' && calls === undefined) {
     process.stderr.write(USAGE);
     return 2;
   }
-  if (calls !== undefined) await refuseForgottenChanges({ ...calls, site }, `${node.paths.data}/calls`);
+  if (calls !== undefined) await checkPanelChangesSurvive({ ...calls, site }, `${node.paths.data}/calls`);
   const { mtimeMs: builtAtMs } = await stat(fileURLToPath(import.meta.url));
-  const facts = await readWorldFacts({
+  const facts = await readHostFacts({
     site,
     node,
     wallMs: new RealClock().wallMs(),
@@ -97,11 +98,11 @@ async function main(): Promise<number> {
     process.stderr.write(
       'warning: nobody could say whether time servers set the clock; see to it (chronyc tracking)\n',
     );
-  // No reason to stop an upgrade half-way: it worked yesterday.
+  // Only a warning: a config that worked before must not stop an upgrade halfway.
   for (const one of calls === undefined ? [] : decidePasswordProblems(calls.telephony))
     process.stderr.write(`warning: ${describeProblem(one)}\n`);
   const problems = [
-    ...decideWorldProblems(facts, site, node),
+    ...decideHostProblems(facts, site, node),
     ...(calls === undefined
       ? []
       : [...decideDispatchProblems(site, calls), ...decideNumberProblems(calls.routing)]),
@@ -110,7 +111,7 @@ async function main(): Promise<number> {
   return problems.length === 0 ? 0 : 1;
 }
 
-// Root's own may keep from services what they have to read; secrets have their own mode.
+// Root's umask could make the files unreadable for the services. Secrets are written with an explicit mode.
 process.umask(0o022);
 try {
   process.exitCode = await main();

@@ -1,12 +1,12 @@
 /**
- * Departments that one node alone serves (find-one-sided.ts), for whoever writes the documents. A node takes such a document all
- * the same: there may be few seats, and it worked yesterday. Pure.
+ * Reports departments that only one node serves (find-one-sided.ts) to the author of the config. A node still accepts
+ * such a config, because there may be few seats and it worked before. Pure.
  */
-import { findOneSided, type ServingDocuments } from '../validate/find-one-sided.js';
+import { findOneSided, type ServingConfigs } from '../validate/find-one-sided.js';
 import type { Problem } from '../validate/problems.js';
 import type { Site } from '../derive/site-nodes.js';
 
-export function decideDispatchProblems(site: Site, calls: ServingDocuments): readonly Problem[] {
+export function decideDispatchProblems(site: Site, calls: ServingConfigs): readonly Problem[] {
   const nodes = site.nodes
     .filter(({ place, role }) => place === 'site' && role === 'full')
     .map(({ id }) => id)

@@ -1,31 +1,34 @@
-/** Whether a machine is fit to be a certain node. Every problem names the field or the part and says what to do. Pure. */
+/** Decides whether a host can run as a given node. Every problem names the field or component and gives a fix. Pure. */
 import type { Problem } from '../validate/problems.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { decidePortProblems, decideSshProblems } from './decide-port-problems.js';
 import { decideProgramProblems } from './decide-program-problems.js';
 import { decideNamedFileProblems } from './named-files.js';
-import type { FolderFacts, WorldFacts } from './host-facts.js';
+import type { FolderFacts, HostFacts } from './host-facts.js';
 
 const MIB = 1024 ** 2;
 const GIB = 1024 ** 3;
 
-/** Room for the store, its snapshots and copies of its log while it writes a new one, until an alarm is seen to. */
+/**
+ * Room for the store, its snapshots and temporary copies of its log, with a margin until an operator responds to the
+ * alarm.
+ */
 const DATA_FREE_BYTES_MIN = 2 * GIB;
-/** Two Redis that may each need a copy of themselves, and about 150 MB for each of our processes. */
+/** Two Redis instances that may each fork a copy, plus about 150 MB for each Wardline process. */
 const MEMORY_BYTES_MIN = 2 * GIB;
-/** A witness runs the store alone. */
+/** A witness runs only the store. */
 const WITNESS_MEMORY_BYTES_MIN = 512 * MIB;
-/** Records of two nodes are put in order by their times; NTP on a LAN keeps to a few milliseconds. */
+/** Records from two nodes are ordered by timestamp. NTP on a LAN is accurate to a few milliseconds. */
 const CLOCK_OFFSET_MS_MAX = 500;
 
-/** `site.nodes[1]`, as the other messages name it. */
+/** Returns a path such as `site.nodes[1]`, as used in the other messages. */
 function nodePath(site: Site, nodeId: string): string {
   return `site.nodes[${String(site.nodes.findIndex(({ id }) => id === nodeId))}]`;
 }
 
-function decideInterfaceProblems(facts: WorldFacts, site: Site, node: NodeDocument): Problem[] {
+function decideInterfaceProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
   const { address } = getNode(site, node.nodeId);
   const addresses = facts.interfaces.get(node.interface);
   if (addresses === undefined) {
@@ -52,8 +55,11 @@ function decideInterfaceProblems(facts: WorldFacts, site: Site, node: NodeDocume
   ];
 }
 
-/** The partner may hold any service address of the pair; whoever else answers would receive the hospital's calls. */
-function decideAddressProblems(facts: WorldFacts, site: Site, node: NodeDocument): Problem[] {
+/**
+ * Only the partner may hold a service address of the pair. Any other host that answers for one would receive the
+ * hospital's calls.
+ */
+function decideAddressProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
   if (facts.arpProblem !== undefined) {
     return [
       {
@@ -99,7 +105,7 @@ function decideDataProblems({ writeProblem, freeBytes }: FolderFacts, path: stri
   ];
 }
 
-function decideRunProblems(facts: WorldFacts, path: string): Problem[] {
+function decideRunProblems(facts: HostFacts, path: string): Problem[] {
   const problems: Problem[] = [];
   if (facts.runFolder.fileSystem !== 'tmpfs') {
     problems.push({
@@ -118,7 +124,7 @@ function decideRunProblems(facts: WorldFacts, path: string): Problem[] {
   return problems;
 }
 
-function decideClockProblems(facts: WorldFacts): Problem[] {
+function decideClockProblems(facts: HostFacts): Problem[] {
   const { wallMs, builtAtMs, partnerClockOffsetMs: offsetMs } = facts;
   const fix = 'Let chrony or systemd-timesyncd set the clock and wait until it is synchronised.';
   if (wallMs < builtAtMs) {
@@ -145,7 +151,7 @@ function decideClockProblems(facts: WorldFacts): Problem[] {
   ];
 }
 
-function decideCapacityProblems(facts: WorldFacts, site: Site, node: NodeDocument): Problem[] {
+function decideCapacityProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
   const isWitness = getNode(site, node.nodeId).role === 'witness';
   const memoryMin = isWitness ? WITNESS_MEMORY_BYTES_MIN : MEMORY_BYTES_MIN;
   const problems: Problem[] = [];
@@ -167,8 +173,8 @@ function decideCapacityProblems(facts: WorldFacts, site: Site, node: NodeDocumen
   return problems;
 }
 
-/** @returns everything that keeps the machine from being the node, in the order in which one would put it right */
-export function decideWorldProblems(facts: WorldFacts, site: Site, node: NodeDocument): readonly Problem[] {
+/** Returns everything that prevents the host from running as the node, in the order in which it should be fixed. */
+export function decideHostProblems(facts: HostFacts, site: Site, node: NodeConfig): readonly Problem[] {
   return [
     ...decideInterfaceProblems(facts, site, node),
     ...decideAddressProblems(facts, site, node),

@@ -1,6 +1,6 @@
 /**
- * Emergency services that nobody in the house can call, for whoever writes the documents. A node takes such a document all the
- * same: it worked yesterday. Pure.
+ * Reports public emergency numbers that cannot be dialled from internal phones to the author of the config. A node
+ * still accepts such a config, because it worked before. Pure.
  */
 import { matchesNumber } from '../../cluster/base/telephone-number.js';
 import type { Problem } from '../validate/problems.js';

@@ -1,23 +1,23 @@
-/** Ports of the site document that somebody else has, and the port of SSH. Pure. */
+/** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
 import type { Problem } from '../validate/problems.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
-import type { HeldPort, WorldFacts } from './host-facts.js';
+import type { HeldPort, HostFacts } from './host-facts.js';
 
 interface WantedPort {
   readonly path: string;
   readonly protocol: 'tcp' | 'udp';
   readonly first: number;
   readonly last: number;
-  /** Where we listen; a program on another address is in nobody's way. */
+  /** The addresses that Wardline listens on. A listener on another address is no conflict. */
   readonly addresses: readonly string[];
 }
 
 const LOOPBACK = '127.0.0.1';
-/** Our own units; who has the port then is the very process that shall have it. */
+/** Matches Wardline's own units, which are the intended holders of the ports. */
 const OUR_UNIT = /^wardline-/;
 
-function wantedPorts(site: Site, node: NodeDocument): readonly WantedPort[] {
+function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
   const own = getNode(site, node.nodeId);
   const partner = findPartner(site, node.nodeId);
   const { ports, rtp } = site;
@@ -56,7 +56,7 @@ function wantedPorts(site: Site, node: NodeDocument): readonly WantedPort[] {
   ];
 }
 
-function isInTheWay(held: HeldPort, wanted: WantedPort): boolean {
+function conflictsWith(held: HeldPort, wanted: WantedPort): boolean {
   return (
     held.protocol === wanted.protocol &&
     held.port >= wanted.first &&
@@ -78,7 +78,7 @@ function fixFor({ unit, program }: HeldPort): string {
   return 'End that process, or give another port, on every node.';
 }
 
-/** One per process: another media relay may hold thousands of the range. */
+/** Keeps one port per process, because another media relay may hold thousands in the range. */
 function oncePerProcess(held: readonly HeldPort[]): readonly HeldPort[] {
   return [...new Map(held.toReversed().map((one) => [holderOf(one), one])).values()].toReversed();
 }
@@ -89,16 +89,16 @@ function toProblem(held: HeldPort, path: string): Problem {
   return { path, problem: `${port} is held by ${holderOf(held)} on ${where}`, fix: fixFor(held) };
 }
 
-export function decidePortProblems(facts: WorldFacts, site: Site, node: NodeDocument): Problem[] {
+export function decidePortProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
   return wantedPorts(site, node).flatMap((wanted) =>
-    oncePerProcess(facts.heldPorts.filter((held) => isInTheWay(held, wanted))).map((held) =>
+    oncePerProcess(facts.heldPorts.filter((held) => conflictsWith(held, wanted))).map((held) =>
       toProblem(held, wanted.path),
     ),
   );
 }
 
-/** Whoever keeps the machine would be locked out by the packet filter. */
-export function decideSshProblems({ heldPorts }: WorldFacts, { sshPort }: NodeDocument): Problem[] {
+/** Reports an SSH port mismatch, with which the packet filter would lock out the administrator. */
+export function decideSshProblems({ heldPorts }: HostFacts, { sshPort }: NodeConfig): Problem[] {
   const ports = heldPorts
     .filter(({ program, address }) => program === 'sshd' && !/^(?:127\.|::1$)/.test(address))
     .map(({ port }) => port);

@@ -1,19 +1,19 @@
-/** Programs that the services of a node start and that are not there, or not such as they need. Pure. */
+/** Checks that the programs started by a node's services exist and are usable. Pure. */
 import type { Problem } from '../validate/problems.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
 import { HIDDEN } from './hidden-folders.js';
-import type { WorldFacts } from './host-facts.js';
+import type { HostFacts } from './host-facts.js';
 
-/** As package.json has it (`engines`): the first minor version that will do of these major ones. */
+/** Minimum minor version for each supported major version, as in `engines` of package.json. */
 const NODE_MINORS: ReadonlyMap<number, number> = new Map([
   [20, 19],
   [22, 12],
 ]);
 const INSTALL_NODE = 'Install Node 22.12 or later, or 20.19 or a later 20, or write where it is.';
 
-/** Debian packages by the program that is needed of each. */
+/** The Debian package that provides each required program. */
 const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/bin/redis-server': 'redis-server',
   '/usr/bin/rtpengine': 'rtpengine-daemon',
@@ -23,15 +23,15 @@ const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/bin/socat': 'socat',
 };
 
-/** @returns absolute paths of everything that has to be there before the services of the node can start */
-export function neededFiles(site: Site, node: NodeDocument): readonly string[] {
+/** Returns the absolute paths of everything that must exist before the node's services can start. */
+export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   const services = planServices(site, node);
   const isNodejs = services.some(({ needs }) => needs.includes('nodejs'));
   const started = services.flatMap(({ command: [program, ...words], needs }) =>
     needs.includes('nodejs') ? [program, ...words.filter((word) => word.endsWith('.js'))] : [program],
   );
   const { wardline } = node.paths;
-  // Services start these two themselves; without the folders callers hear nothing, and people see no page.
+  // The services spawn these two programs themselves. The two directories hold the prompts and the panel's pages.
   const ours = [
     '/usr/bin/openssl',
     '/usr/bin/socat',
@@ -41,7 +41,7 @@ export function neededFiles(site: Site, node: NodeDocument): readonly string[] {
   return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : [])])];
 }
 
-function whereToLook(program: string, { paths }: NodeDocument): Pick<Problem, 'path' | 'fix'> {
+function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'path' | 'fix'> {
   const name = PACKAGES[program];
   if (name !== undefined) return { path: 'machine.packages', fix: `Run "apt-get install ${name}".` };
   if (program === paths.rqlited)
@@ -53,36 +53,36 @@ function whereToLook(program: string, { paths }: NodeDocument): Pick<Problem, 'p
   };
 }
 
-/** As a strict umask leaves what root installs. */
-function closedProblem(program: string, path: string, { paths }: NodeDocument): Problem {
+/** Describes an unreadable program, typically installed by root with a strict umask. */
+function unreadableProblem(program: string, path: string, { paths }: NodeConfig): Problem {
   const folder = `${paths.wardline}/`;
   const opened = program.startsWith(folder) ? folder : program;
   const fix = `Run "chmod -R go+rX ${opened}", and let others enter the folders above it.`;
   return { path, problem: `${program} is closed to the users of the services`, fix };
 }
 
-/** A release that was not built lacks every file of it. */
+/** Keeps one problem per fix, because an unbuilt release is missing all of its files. */
 function oncePerFix(problems: readonly Problem[]): Problem[] {
   return [...new Map(problems.toReversed().map((one) => [one.path + one.fix, one])).values()].toReversed();
 }
 
-function isUnfit(version: string): boolean {
+function isUnsupported(version: string): boolean {
   const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
   return major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity);
 }
 
-export function decideProgramProblems(facts: WorldFacts, site: Site, node: NodeDocument): Problem[] {
+export function decideProgramProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
   const found = neededFiles(site, node).flatMap((program): Problem[] => {
     const file = facts.programs.get(program);
-    const { path, fix } = whereToLook(program, node);
+    const { path, fix } = fixForProgram(program, node);
     if (file === undefined) return [{ path, problem: `${program} is not there`, fix }];
     if (HIDDEN.test(file))
       return [{ path, problem: `services do not see ${file}`, fix: 'Put it below /opt or /usr/local.' }];
-    return facts.closedPrograms.has(program) ? [closedProblem(program, path, node)] : [];
+    return facts.unreadablePrograms.has(program) ? [unreadableProblem(program, path, node)] : [];
   });
   const problems = oncePerFix(found);
   const { nodeVersion } = facts;
-  if (nodeVersion === undefined || !isUnfit(nodeVersion)) return problems;
+  if (nodeVersion === undefined || !isUnsupported(nodeVersion)) return problems;
   const problem = `${node.paths.node} is Node ${nodeVersion}`;
   return [...problems, { path: 'node.paths.node', problem, fix: INSTALL_NODE }];
 }

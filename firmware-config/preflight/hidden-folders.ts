@@ -1,2 +1,2 @@
-/** The sandbox of the units hides these, or shows an empty one in their place (render/systemd-sandbox.ts). */
+/** The units' sandbox hides these directories or replaces them with empty ones (render/systemd-sandbox.ts). */
 export const HIDDEN = /^\/(?:home|root|run\/user|tmp|var\/tmp)\//;

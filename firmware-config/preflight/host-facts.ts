@@ -1,62 +1,67 @@
-/** What a machine looks like before a node starts on it: read by read-host-facts.ts, judged by decide-host-problems.ts. */
+/**
+ * Facts about a host before a node starts on it. read-world-facts.ts collects them and decide-world-problems.ts
+ * evaluates them.
+ */
 
 import type { NamedFileFacts } from './named-files.js';
 
-/** A socket that somebody listens on. */
+/** A listening socket. */
 export interface HeldPort {
   readonly protocol: 'tcp' | 'udp';
   /** `*` for every address. */
   readonly address: string;
   readonly port: number;
-  /** Name of the program; empty when it could not be found out. */
+  /** Program name, or empty if it could not be determined. */
   readonly program: string;
   readonly pid?: number;
   /** The systemd unit that the process belongs to. */
   readonly unit?: string;
 }
 
-/** Who answers an ARP request for an address. */
+/** A reply to an ARP request for an address. */
 export interface ArpAnswer {
   readonly address: string;
-  /** Of the network card, in lower case. */
+  /** MAC address in lower case. */
   readonly mac: string;
 }
 
 export interface FolderFacts {
-  /** Of the file system it is or would be on. */
+  /** Type of the file system on which the directory is or would be. */
   readonly fileSystem: 'tmpfs' | 'other';
   readonly freeBytes: number;
-  /** Why nothing can be written there, as the system says it. */
+  /** The system error, if the directory is not writable. */
   readonly writeProblem?: string;
 }
 
-export interface WorldFacts {
+export interface HostFacts {
   /** IPv4 addresses of each network interface that exists. */
   readonly interfaces: ReadonlyMap<string, readonly string[]>;
-  /** Answers for the service addresses and the partner's own address; this machine's own are not among them. */
+  /**
+   * ARP replies for the service addresses and the partner's node address. This host's own addresses are not included.
+   */
   readonly arpAnswers: readonly ArpAnswer[];
-  /** Why nobody could be asked by ARP. */
+  /** Why the ARP check could not run. */
   readonly arpProblem?: string;
   readonly heldPorts: readonly HeldPort[];
-  /** The file behind each program that a service of the node starts, without links; those that are there. */
+  /** Maps each required program that exists to its real path, with symbolic links resolved. */
   readonly programs: ReadonlyMap<string, string>;
-  /** Those among them that only their owner may read. */
-  readonly closedPrograms: ReadonlySet<string>;
-  /** Files of the hospital's own that the documents name. */
+  /** The programs that are not world-readable. */
+  readonly unreadablePrograms: ReadonlySet<string>;
+  /** Files supplied by the hospital that the configs refer to. */
   readonly namedFiles: readonly NamedFileFacts[];
-  /** Of the Node that runs our programs, such as `v20.19.0`. */
+  /** Version of the Node binary that runs Wardline, such as `v20.19.0`. */
   readonly nodeVersion?: string;
   readonly dataFolder: FolderFacts;
   readonly runFolder: FolderFacts;
   readonly wallMs: number;
-  /** When this program was built: no correct clock shows less. */
+  /** Build time of this program. A clock that shows an earlier time is wrong. */
   readonly builtAtMs: number;
-  /** Whether time servers set the clock; absent when nobody could say. */
+  /** Whether the clock is synchronised by NTP. Absent if unknown. */
   readonly isClockSynchronised?: boolean;
-  /** The partner's clock minus ours, when the partner could be asked. */
+  /** The partner's clock minus the local clock, if the partner could be queried. */
   readonly partnerClockOffsetMs?: number;
   readonly memoryBytes: number;
   readonly swapBytes: number;
-  /** How many files a single process may be allowed to open at most (fs.nr_open). */
+  /** The highest open-file limit that a process can be given (fs.nr_open). */
   readonly openFilesMax: number;
 }

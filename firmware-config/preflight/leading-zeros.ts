@@ -1,13 +1,14 @@
 /**
- * Addresses such as 10.077.0.0: the system reads 077 as 63 (octal, inet_aton), others as 77. Refused here, where documents
- * come in, and not by their schemas: a node that was set up with one goes on reading its own. Pure.
+ * Rejects addresses with leading zeros, such as 10.077.0.0: inet_aton reads 077 as octal 63, while other parsers read
+ * 77. The check runs at installation rather than in the schemas, so that a node already installed with such an address
+ * can still read its config. Pure.
  */
-import { invalidDocument, type DocumentKind, type Problem } from '../validate/problems.js';
+import { invalidConfig, type ConfigKind, type Problem } from '../validate/problems.js';
 
 const ADDRESS = /^\d+(?:\.\d+){3}(?:\/\d+)?$/;
 const ZEROS = /(?<=^|\.)0+(?=\d)/g;
 
-/** @param path of the value, such as `trunks[0].host`; empty for the whole document */
+/** @param path Path of the value, such as `trunks[0].host`. Empty for the whole config. */
 function findLeadingZeros(value: unknown, path: string): Problem[] {
   if (typeof value === 'string') {
     const plain = value.replaceAll(ZEROS, '');
@@ -24,7 +25,7 @@ function findLeadingZeros(value: unknown, path: string): Problem[] {
 }
 
 /** @throws CONFIG_INVALID */
-export function refuseLeadingZeros(kind: DocumentKind, document: unknown): void {
+export function refuseLeadingZeros(kind: ConfigKind, document: unknown): void {
   const problems = findLeadingZeros(document, '');
-  if (problems.length > 0) throw invalidDocument(kind, problems);
+  if (problems.length > 0) throw invalidConfig(kind, problems);
 }

@@ -1,27 +1,27 @@
-/** Files that the documents name and the hospital itself puts on the node: certificates and passwords. Pure. */
+/** Checks the certificate and password files that the configs refer to and the hospital installs itself. Pure. */
 import type { Problem } from '../validate/problems.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
 import { HIDDEN } from './hidden-folders.js';
 
 export interface NamedFile {
-  /** Of the field that names it. */
+  /** Path of the config field that refers to the file. */
   readonly path: string;
   readonly file: string;
-  /** Of the service that reads it. */
+  /** The user of the service that reads the file. */
   readonly user: string;
 }
 
 export interface NamedFileFacts extends NamedFile {
-  /** `closed`: it is there, and the user may not read it. */
+  /** `closed` means that the file exists but the user cannot read it. */
   readonly state: 'readable' | 'closed' | 'missing';
 }
 
 export function namedFiles(
   site: Site,
-  node: NodeDocument,
+  node: NodeConfig,
   telephony: Pick<Telephony, 'trunks'> | undefined,
 ): readonly NamedFile[] {
   const { ldap, oidc } = site.signIn ?? {};

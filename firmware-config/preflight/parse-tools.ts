@@ -1,4 +1,4 @@
-/** What ss and arping print, as facts. Pure. */
+/** Parses the output of ss and arping into host facts. Pure. */
 import type { ArpAnswer, HeldPort } from './host-facts.js';
 
 /** `127.0.0.53%lo` -> `127.0.0.53`; every spelling of "all addresses" -> `*` */
@@ -8,7 +8,8 @@ function plainAddress(text: string): string {
 }
 
 /**
- * @param output of `ss -Hlntup`, such as
+ * Parses a list of listening sockets.
+ * @param output The output of `ss -Hlntup`, such as
  *     tcp LISTEN 0 511 127.0.0.1:6379 0.0.0.0:* users:(("redis-server",pid=12,fd=6))
  */
 export function parseSockets(output: string): readonly HeldPort[] {
@@ -29,13 +30,16 @@ export function parseSockets(output: string): readonly HeldPort[] {
   });
 }
 
-/** @param output of arping, such as `Unicast reply from 10.77.0.11 [02:42:0A:4D:00:02]  0.6ms` */
+/** @param output The output of arping, such as `Unicast reply from 10.77.0.11 [02:42:0A:4D:00:02] 0.6ms`. */
 export function parseArpAnswers(output: string): readonly ArpAnswer[] {
   const matches = output.matchAll(/reply from (\S+) \[([0-9A-Fa-f:]+)\]/g);
   return [...matches].map(([, address = '', mac = '']) => ({ address, mac: mac.toLowerCase() }));
 }
 
-/** @param text of /proc/PID/cgroup. @returns the unit that systemd started the process for, if it did */
+/**
+ * Returns the systemd unit of a process, if it has one.
+ * @param text The contents of /proc/PID/cgroup.
+ */
 export function parseUnit(text: string): string | undefined {
   return /\/([^/\n]+\.service)(?:\/|$)/m.exec(text)?.[1];
 }

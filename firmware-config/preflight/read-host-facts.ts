@@ -1,19 +1,19 @@
 /**
- * Looks at the machine it runs on, as root. Changes nothing but for a folder that it makes and removes at once to
- * see whether the disk takes it.
+ * Collects facts about the local host, as root. Its only change is a temporary directory that it creates and removes to
+ * test whether the disk is writable.
  */
 import { execFile } from 'node:child_process';
 import { access, mkdtemp, readdir, readFile, realpath, rmdir, stat, statfs } from 'node:fs/promises';
 import { networkInterfaces, totalmem } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { neededFiles } from './decide-program-problems.js';
 import { namedFiles, type NamedFile, type NamedFileFacts } from './named-files.js';
 import { parseArpAnswers, parseSockets, parseUnit } from './parse-tools.js';
-import type { ArpAnswer, FolderFacts, HeldPort, WorldFacts } from './host-facts.js';
+import type { ArpAnswer, FolderFacts, HeldPort, HostFacts } from './host-facts.js';
 
 const execute = promisify(execFile);
 
@@ -22,10 +22,10 @@ const ARP_WAIT_SECONDS = 1;
 /** statfs(2) */
 const TMPFS_MAGIC = 0x0102_1994;
 
-export interface WorldReading {
+export interface HostFactsOptions {
   readonly site: Site;
-  readonly node: NodeDocument;
-  /** Absent: its files are not looked for. */
+  readonly node: NodeConfig;
+  /** If absent, the files that it refers to are not checked. */
   readonly telephony?: Telephony;
   readonly wallMs: number;
   readonly builtAtMs: number;
@@ -36,7 +36,7 @@ function reason(error: unknown): string {
   return error instanceof Error ? error.message.trim().replaceAll(/\s+/g, ' ') : String(error);
 }
 
-/** Names from the kernel, because Node leaves out interfaces that are down. */
+/** Takes the names from the kernel, because Node omits interfaces that are down. */
 async function readInterfaces(): Promise<ReadonlyMap<string, readonly string[]>> {
   const addresses = networkInterfaces();
   return new Map(
@@ -47,12 +47,15 @@ async function readInterfaces(): Promise<ReadonlyMap<string, readonly string[]>>
   );
 }
 
-/** Asks without an address of its own (-D), so that nobody learns a wrong one; ends with 1 when somebody answers. */
-async function askByArp(interfaceName: string, address: string): Promise<readonly ArpAnswer[]> {
-  const words = ['-D', '-c', '2', '-w', String(ARP_WAIT_SECONDS), '-I', interfaceName, address];
+/**
+ * Sends an ARP probe without a source address (-D), so that no host caches a wrong entry. arping exits with 1 if a host
+ * replies.
+ */
+async function probeArp(interfaceName: string, address: string): Promise<readonly ArpAnswer[]> {
+  const args = ['-D', '-c', '2', '-w', String(ARP_WAIT_SECONDS), '-I', interfaceName, address];
   try {
-    const { stdout } = await execute('arping', words, { timeout: COMMAND_DEADLINE_MS });
-    // It ends with 0 as well when it could not ask at all.
+    const { stdout } = await execute('arping', args, { timeout: COMMAND_DEADLINE_MS });
+    // arping also exits with 0 if it could not send at all.
     if (!stdout.startsWith('ARPING')) throw new Error(`arping: ${stdout.trim()}`);
     return [];
   } catch (error) {
@@ -62,16 +65,13 @@ async function askByArp(interfaceName: string, address: string): Promise<readonl
   }
 }
 
-async function readArp(
-  site: Site,
-  node: NodeDocument,
-): Promise<Pick<WorldFacts, 'arpAnswers' | 'arpProblem'>> {
+async function readArp(site: Site, node: NodeConfig): Promise<Pick<HostFacts, 'arpAnswers' | 'arpProblem'>> {
   const own = getNode(site, node.nodeId);
   const partner = findPartner(site, node.nodeId);
   const targets = [own.serviceAddress, partner?.serviceAddress, partner?.address];
   try {
     const asked = targets.flatMap((target) =>
-      target === undefined ? [] : [askByArp(node.interface, target)],
+      target === undefined ? [] : [probeArp(node.interface, target)],
     );
     return { arpAnswers: (await Promise.all(asked)).flat() };
   } catch (error) {
@@ -81,7 +81,7 @@ async function readArp(
 
 async function withUnit(held: HeldPort): Promise<HeldPort> {
   if (held.pid === undefined) return held;
-  // A process that has ended meanwhile holds nothing, but that is found out by the next check.
+  // The process may have exited meanwhile; the next check will then find the port free.
   const cgroup = await readFile(`/proc/${String(held.pid)}/cgroup`, 'utf8').catch(() => '');
   const unit = parseUnit(cgroup);
   return unit === undefined ? held : { ...held, unit };
@@ -92,7 +92,7 @@ async function readHeldPorts(): Promise<readonly HeldPort[]> {
   return Promise.all(parseSockets(stdout).map(withUnit));
 }
 
-/** Of the folder itself or, as long as it does not exist, of the nearest one above. */
+/** Reads facts about a directory, or about its nearest existing ancestor. */
 async function readFolder(path: string): Promise<FolderFacts & { readonly existing: string }> {
   try {
     const { type, bavail, bsize } = await statfs(path);
@@ -122,7 +122,7 @@ async function readSwapBytes(): Promise<number> {
   return Number(/^SwapTotal:\s+(\d+) kB/m.exec(text)?.[1] ?? 0) * 1024;
 }
 
-async function readPrograms(site: Site, node: NodeDocument): Promise<ReadonlyMap<string, string>> {
+async function readPrograms(site: Site, node: NodeConfig): Promise<ReadonlyMap<string, string>> {
   const found = new Map<string, string>();
   for (const program of neededFiles(site, node)) {
     const file = await realpath(program).catch(() => undefined);
@@ -131,64 +131,72 @@ async function readPrograms(site: Site, node: NodeDocument): Promise<ReadonlyMap
   return found;
 }
 
-/** Whether everybody may read a file, and enter the folders on the way to it. */
-async function isOpen(file: string): Promise<boolean> {
+/** Returns whether a file is world-readable and all its parent directories are world-searchable. */
+async function isWorldReadable(file: string): Promise<boolean> {
   const readable = ((await stat(file)).mode & 0o004) !== 0;
   for (let folder = dirname(file); readable && folder !== '/'; folder = dirname(folder))
     if (((await stat(folder)).mode & 0o001) === 0) return false;
   return readable;
 }
 
-async function findClosed(programs: ReadonlyMap<string, string>): Promise<ReadonlySet<string>> {
+async function findUnreadable(programs: ReadonlyMap<string, string>): Promise<ReadonlySet<string>> {
   const closed = new Set<string>();
-  for (const [program, file] of programs) if (!(await isOpen(file))) closed.add(program);
+  for (const [program, file] of programs) if (!(await isWorldReadable(file))) closed.add(program);
   return closed;
 }
 
-/** Asked as the service's user, who is not there before the first installation: then being there is enough. */
+/**
+ * Tests readability as the service's user. That user does not exist before the first installation, and the file then
+ * only has to exist.
+ */
 async function readNamedFile(named: NamedFile): Promise<NamedFileFacts> {
   const { file, user } = named;
-  const isThere = await access(file).then(
+  const exists = await access(file).then(
     () => true,
     () => false,
   );
-  if (!isThere) return { ...named, state: 'missing' };
-  const words = ['--reuid', user, '--regid', user, '--init-groups', 'test', '-r', file];
+  if (!exists) return { ...named, state: 'missing' };
+  const args = ['--reuid', user, '--regid', user, '--init-groups', 'test', '-r', file];
   try {
-    await execute('setpriv', words, { timeout: COMMAND_DEADLINE_MS });
+    await execute('setpriv', args, { timeout: COMMAND_DEADLINE_MS });
     return { ...named, state: 'readable' };
   } catch (error) {
-    // "test" says no without a word; setpriv says why it could not ask.
+    // "test" fails silently, whereas setpriv prints why it could not run the test.
     const { code, stderr } = error as { readonly code?: unknown; readonly stderr?: string };
     return { ...named, state: code === 1 && stderr === '' ? 'closed' : 'readable' };
   }
 }
 
-/** What a command prints; undefined where it cannot be run. */
-async function ask(command: string, ...words: readonly string[]): Promise<string | undefined> {
-  const answer = await execute(command, words, { timeout: COMMAND_DEADLINE_MS }).catch(() => undefined);
+/** Returns a command's output, or undefined if it cannot be run. */
+async function tryCommand(command: string, ...args: readonly string[]): Promise<string | undefined> {
+  const answer = await execute(command, args, { timeout: COMMAND_DEADLINE_MS }).catch(() => undefined);
   return answer?.stdout.trim();
 }
 
-async function readClock(): Promise<Pick<WorldFacts, 'isClockSynchronised'>> {
-  const answer = await ask('timedatectl', 'show', '--property=NTPSynchronized', '--value');
+async function readClock(): Promise<Pick<HostFacts, 'isClockSynchronised'>> {
+  const answer = await tryCommand('timedatectl', 'show', '--property=NTPSynchronized', '--value');
   return answer === 'yes' || answer === 'no' ? { isClockSynchronised: answer === 'yes' } : {};
 }
 
-/** @throws Error when the machine does not let itself be looked at: no ss, no /proc */
-export async function readWorldFacts(reading: WorldReading): Promise<WorldFacts> {
+/**
+ * Collects the host facts.
+ * @throws Error if the host cannot be inspected, for example without ss or /proc.
+ */
+export async function readHostFacts(reading: HostFactsOptions): Promise<HostFacts> {
   const { site, node, wallMs, builtAtMs, partnerClockOffsetMs } = reading;
   const interfaces = await readInterfaces();
-  // Without the interface there is nobody to ask, and that is a problem of its own.
+  // Skip ARP if the interface is missing, which is reported separately.
   const arp = interfaces.has(node.interface) ? await readArp(site, node) : { arpAnswers: [] };
   const programs = await readPrograms(site, node);
-  const nodeVersion = programs.has(node.paths.node) ? await ask(node.paths.node, '--version') : undefined;
+  const nodeVersion = programs.has(node.paths.node)
+    ? await tryCommand(node.paths.node, '--version')
+    : undefined;
   return {
     interfaces,
     ...arp,
     heldPorts: await readHeldPorts(),
     programs,
-    closedPrograms: await findClosed(programs),
+    unreadablePrograms: await findUnreadable(programs),
     namedFiles: await Promise.all(namedFiles(site, node, reading.telephony).map(readNamedFile)),
     ...(nodeVersion === undefined ? {} : { nodeVersion }),
     dataFolder: await readDataFolder(node.paths.data),

@@ -1,9 +1,8 @@
 /**
- * Kernel settings of the whole machine, for production only: in the box they would change the host of whoever runs
- * it. Only what has a reason; what Debian 12 has as its default is not repeated unless something else may lower it.
- * Pure.
+ * Host-wide kernel settings, for production only: in the lab they would change the developer's host. Every setting has
+ * a reason. Debian 12 defaults are not repeated unless something else may lower them. Pure.
  */
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Site } from '../derive/site-nodes.js';
 import { networkSettings, type KernelSetting } from './network-settings.js';
 
@@ -39,8 +38,8 @@ const HOST_SETTINGS: readonly KernelSetting[] = [
   },
 ];
 
-/** @returns the complete file for sysctl.d: settings of the network, then of the machine, each with its reason */
-export function renderSysctl(site: Site, node: NodeDocument): string {
+/** Renders the complete sysctl.d file: the network settings, then the host settings, each with its reason. */
+export function renderSysctl(site: Site, node: NodeConfig): string {
   const lines = [...networkSettings(site, node), ...HOST_SETTINGS].map(
     ({ name, value, reason }) => `# ${reason}\n${name} = ${value}\n`,
   );

@@ -1,14 +1,15 @@
 /**
- * keepalived 2.2.7: VRRPv3, unicast between the two partners, one instance per service address. keepalived detects
- * and moves; who owns is told by a file per address (continuity rule 1, docs/adr/0002). Pure.
+ * Renders the config for keepalived 2.2.7: VRRPv3, unicast between the partners, and one instance per service address.
+ * keepalived detects failures and moves addresses; a track file per address determines the owner (continuity rule 1,
+ * docs/adr/0002). Pure.
  */
 import { findPartner, getNode, virtualRouterId, type Site } from '../derive/site-nodes.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';
 import { REALTIME } from '../services/realtime.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 
-function globalBlock(node: NodeDocument, startupDelaySeconds: number): string[] {
+function globalBlock(node: NodeConfig, startupDelaySeconds: number): string[] {
   return [
     'global_defs {',
     '  vrrp_version 3',
@@ -31,7 +32,7 @@ function globalBlock(node: NodeDocument, startupDelaySeconds: number): string[] 
   ];
 }
 
-function instance(site: Site, node: NodeDocument, home: SiteNode, partner: SiteNode): string[] {
+function instance(site: Site, node: NodeConfig, home: SiteNode, partner: SiteNode): string[] {
   return [
     `track_file owner_${home.id} {`,
     `  file ${vrrpFiles(node).weight(home.id)}`,
@@ -62,7 +63,7 @@ function instance(site: Site, node: NodeDocument, home: SiteNode, partner: SiteN
 }
 
 /** @throws RangeError for a node without a partner, which needs no keepalived */
-export function renderKeepalivedConf(site: Site, node: NodeDocument): string {
+export function renderKeepalivedConf(site: Site, node: NodeConfig): string {
   const partner = findPartner(site, node.nodeId);
   if (partner === undefined) throw new RangeError(`node ${node.nodeId} has no partner`);
   const homes = [getNode(site, node.nodeId), partner].toSorted((one, other) => (one.id < other.id ? -1 : 1));

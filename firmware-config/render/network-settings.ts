@@ -1,12 +1,12 @@
-/** Kernel settings of a node's network namespace; the box applies them too. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Kernel settings for a node's network namespace. The lab applies them too. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 
 export interface KernelSetting {
-  /** As sysctl(8) has it. */
+  /** The name as used by sysctl(8). */
   readonly name: string;
   readonly value: string;
-  /** What goes wrong otherwise: one sentence. */
+  /** One sentence on what would go wrong without the setting. */
   readonly reason: string;
 }
 
@@ -16,7 +16,7 @@ const NONLOCAL_BIND: KernelSetting = {
   reason: 'A process that starts before its address is there would end, and be given up.',
 };
 
-export function networkSettings(site: Site, node: NodeDocument): readonly KernelSetting[] {
+export function networkSettings(site: Site, node: NodeConfig): readonly KernelSetting[] {
   if (getNode(site, node.nodeId).role === 'witness') return [NONLOCAL_BIND];
   const { portMin, portMax } = site.rtp;
   return [

@@ -1,16 +1,16 @@
 /**
- * The packet filter of a node: what it answers, and whom. One file that replaces the product's own table in one
- * transaction and touches no other table, so that it can be loaded again at any time under calls.
+ * Renders a node's packet filter. The file replaces Wardline's own table in one transaction and touches no other, so it
+ * can be reloaded at any time during calls.
  *
- * Service addresses are filtered without state (continuity rule 8): after a takeover the packets of calls that
- * began on the partner arrive mid-stream, and what the partner's TCP connections left behind has to be answered by
- * RST, or a phone waits for minutes before it connects again. Pure.
+ * Service addresses are filtered statelessly (continuity rule 8). After a takeover, packets of calls that began on the
+ * partner arrive mid-stream, and segments of the partner's TCP connections must be answered with RST, or a phone waits
+ * minutes before it reconnects. Pure.
  */
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 
-/** Where the file lies on a node; the unit of the packet filter loads it. */
-export function nftablesPath(node: NodeDocument): string {
+/** Path of the file on a node, from which the packet filter unit loads it. */
+export function nftablesPath(node: NodeConfig): string {
   return `${node.paths.config}/nftables.conf`;
 }
 
@@ -18,14 +18,14 @@ function addressSet(name: string, addresses: readonly string[]): string[] {
   return [`  set ${name} {`, '    type ipv4_addr', `    elements = { ${addresses.join(', ')} }`, '  }'];
 }
 
-/** The addresses that this node holds or may come to hold. */
-function serviceAddresses(site: Site, node: NodeDocument): string[] {
+/** The service addresses that this node holds or may take over. */
+function serviceAddresses(site: Site, node: NodeConfig): string[] {
   const homes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
   return homes.flatMap((home) => home?.serviceAddress ?? []);
 }
 
-/** Every other node of the site document; all of them vote. */
-function voters(site: Site, node: NodeDocument): string[] {
+/** The addresses of all other nodes in the site config, each of which is a voter. */
+function voters(site: Site, node: NodeConfig): string[] {
   return site.nodes.filter((other) => other.id !== node.nodeId).map((other) => other.address);
 }
 
@@ -42,7 +42,7 @@ const UNTRACKED_CHAINS = [
   '  }',
 ];
 
-/** By type, because an error about untracked traffic is related to no connection. */
+/** ICMP is accepted by type, because an error about untracked traffic is not related to any connection. */
 const ICMP = [
   '    # Errors too, for without "fragmentation needed" large SIP messages and TLS handshakes vanish on a WAN with a',
   '    # smaller MTU.',
@@ -50,7 +50,7 @@ const ICMP = [
   '    icmpv6 type { destination-unreachable, packet-too-big, time-exceeded, parameter-problem, echo-request, echo-reply, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept',
 ];
 
-function pairRules(site: Site, node: NodeDocument): string[] {
+function pairRules(site: Site, node: NodeConfig): string[] {
   const partner = findPartner(site, node.nodeId);
   if (partner === undefined) return [];
   const from = `    iifname "${node.interface}" ip saddr ${partner.address}`;
@@ -61,7 +61,10 @@ function pairRules(site: Site, node: NodeDocument): string[] {
   ];
 }
 
-/** SIP and RTP come from anywhere: phones of the other place register here too, and a carrier's media has any address. */
+/**
+ * SIP and RTP are accepted from anywhere: phones at the other location register here too, and a carrier's media can
+ * come from any address.
+ */
 function callPorts(site: Site): { readonly udp: string; readonly tcp: string } {
   const { sip, sipTls, panel } = site.ports;
   const { portMin, portMax } = site.rtp;
@@ -86,7 +89,7 @@ function serviceChain(site: Site): string[] {
   ];
 }
 
-function fullNodeRules(site: Site, node: NodeDocument): string[] {
+function fullNodeRules(site: Site, node: NodeConfig): string[] {
   const { address } = getNode(site, node.nodeId);
   const ports = callPorts(site);
   return [
@@ -96,7 +99,7 @@ function fullNodeRules(site: Site, node: NodeDocument): string[] {
   ];
 }
 
-function inputChain(site: Site, node: NodeDocument): string[] {
+function inputChain(site: Site, node: NodeConfig): string[] {
   const { rqliteHttp, rqliteRaft, nodeLink } = site.ports;
   const isWitness = getNode(site, node.nodeId).role === 'witness';
   const voterPorts = isWitness ? [rqliteHttp, rqliteRaft] : [rqliteHttp, rqliteRaft, nodeLink];
@@ -114,8 +117,8 @@ function inputChain(site: Site, node: NodeDocument): string[] {
   ];
 }
 
-/** @returns a complete file for `nft -f` */
-export function renderNftables(site: Site, node: NodeDocument): string {
+/** Renders a complete file for `nft -f`. */
+export function renderNftables(site: Site, node: NodeConfig): string {
   const isWitness = getNode(site, node.nodeId).role === 'witness';
   const lines = [
     '# Declared first, so that deleting it is no error the first time; all of this file is one transaction.',

@@ -1,13 +1,16 @@
 /**
- * Redis for live state: on each node its own master, and a read-only replica of the partner's (architecture decision
- * 3). Neither outlives a power cut and neither touches a disk: the data holds SRTP keys. Pure.
+ * Renders the Redis configs for live state. Each node runs its own primary and a read-only replica of the partner's
+ * (architecture decision 3). Neither writes to disk or survives a power cut, because the data contains SRTP keys. Pure.
  */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 
-/** The link between the nodes (docs/adr/0021): each end shows the certificate that both have made from their secrets. */
-function linkLines(node: NodeDocument): string[] {
+/**
+ * TLS settings for the replication link (docs/adr/0021). Both ends present the certificate derived from their shared
+ * secret.
+ */
+function linkLines(node: NodeConfig): string[] {
   const { certificate, key } = liveStateFiles(node);
   return [
     `tls-cert-file ${certificate}`,
@@ -24,7 +27,7 @@ interface Instance {
   readonly password: string;
 }
 
-function common(node: NodeDocument, { which, port, password }: Instance): string[] {
+function common(node: NodeConfig, { which, port, password }: Instance): string[] {
   return [
     'daemonize no',
     'supervised systemd',
@@ -52,8 +55,8 @@ function common(node: NodeDocument, { which, port, password }: Instance): string
   ];
 }
 
-/** This node's own facts. */
-export function renderRedisOwnConf(site: Site, node: NodeDocument, password: string): string {
+/** Renders the config of the primary, which holds this node's own records. */
+export function renderRedisOwnConf(site: Site, node: NodeConfig, password: string): string {
   const { address } = getNode(site, node.nodeId);
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   const lines = [
@@ -67,8 +70,11 @@ export function renderRedisOwnConf(site: Site, node: NodeDocument, password: str
   return `${lines.join('\n')}\n`;
 }
 
-/** The partner's facts, readable when the partner is gone. @throws RangeError for a node without a partner */
-export function renderRedisPartnerConf(site: Site, node: NodeDocument, password: string): string {
+/**
+ * Renders the config of the replica, which keeps the partner's records readable when the partner is down.
+ * @throws RangeError if the node has no partner.
+ */
+export function renderRedisPartnerConf(site: Site, node: NodeConfig, password: string): string {
   const partner = findPartner(site, node.nodeId);
   if (partner === undefined) throw new RangeError(`node ${node.nodeId} has no partner`);
   const lines = [

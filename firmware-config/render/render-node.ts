@@ -1,7 +1,7 @@
-/** Every file that a node's processes read, for production and for the box alike. Pure. */
+/** Renders every file that a node's processes read, for both production and the lab. Pure. */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
-import { sealDocument } from '../load/sealed-config.js';
-import type { NodeDocument } from '../schema/node.js';
+import { sealConfig } from '../load/sealed-config.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
 import { makePanelCertificate } from '../secrets/panel-certificate.js';
@@ -27,22 +27,22 @@ export interface RenderedFile {
   /** Absolute. */
   readonly path: string;
   readonly content: string;
-  /** For root alone until a service gives it to its group (services/plan-telephony.ts). */
+  /** Readable only by root until a service grants access to its group (services/plan-telephony.ts). */
   readonly isSecret?: boolean;
 }
 
-/** What a house decides about its calls; a witness knows nothing of it. */
-export interface CallDocuments {
+/** The hospital's call-handling configs. A witness does not have them. */
+export interface CallConfigs {
   readonly telephony: Telephony;
   readonly routing: Routing;
 }
 
-/** Kernel settings of the node's own network namespace, by their name for sysctl(8). */
-export function renderNetworkSysctl(site: Site, node: NodeDocument): Readonly<Record<string, string>> {
+/** Returns the kernel settings for the node's network namespace, keyed by sysctl(8) name. */
+export function renderNetworkSysctl(site: Site, node: NodeConfig): Readonly<Record<string, string>> {
   return Object.fromEntries(networkSettings(site, node).map(({ name, value }) => [name, value]));
 }
 
-function callFiles(site: Site, node: NodeDocument, { telephony, routing }: CallDocuments): RenderedFile[] {
+function callFiles(site: Site, node: NodeConfig, { telephony, routing }: CallConfigs): RenderedFile[] {
   const { config } = node.paths;
   const files = sipEngineFiles(node);
   const panel = panelFiles(node);
@@ -50,10 +50,10 @@ function callFiles(site: Site, node: NodeDocument, { telephony, routing }: CallD
   return [
     {
       path: `${config}/telephony.json`,
-      content: sealDocument('telephony', telephony),
+      content: sealConfig('telephony', telephony),
       isSecret: true,
     },
-    { path: `${config}/routing.json`, content: sealDocument('routing', routing) },
+    { path: `${config}/routing.json`, content: sealConfig('routing', routing) },
     { path: files.configuration, content: renderSipEngineJson(site, node, { telephony, routing }) },
     { path: files.users, content: renderSipUsers(telephony), isSecret: true },
     { path: files.nonceKey, content: makeNonceKey(telephony), isSecret: true },
@@ -65,7 +65,7 @@ function callFiles(site: Site, node: NodeDocument, { telephony, routing }: CallD
   ];
 }
 
-function liveStateFilesOf(site: Site, node: NodeDocument, telephony: Telephony): RenderedFile[] {
+function liveStateFilesOf(site: Site, node: NodeConfig, telephony: Telephony): RenderedFile[] {
   const { config } = node.paths;
   const files = liveStateFiles(node);
   const password = makeLiveStatePassword(telephony);
@@ -87,21 +87,21 @@ function liveStateFilesOf(site: Site, node: NodeDocument, telephony: Telephony):
 }
 
 /**
- * @param calls every full node needs them
- * @throws RangeError for a full node without `calls`
+ * @param calls Required for every full node.
+ * @throws RangeError if a full node has no `calls`.
  */
 export function renderNode(
   site: Site,
-  node: NodeDocument,
-  calls: CallDocuments | undefined,
+  node: NodeConfig,
+  calls: CallConfigs | undefined,
 ): readonly RenderedFile[] {
   const file = (name: string, content: string): RenderedFile => ({
     path: `${node.paths.config}/${name}`,
     content,
   });
   const documents = [
-    file('site.json', sealDocument('site', site)),
-    file('node.json', sealDocument('node', node)),
+    file('site.json', sealConfig('site', site)),
+    file('node.json', sealConfig('node', node)),
   ];
   if (getNode(site, node.nodeId).role === 'witness') return documents;
   if (calls === undefined) throw new RangeError(`node ${node.nodeId} takes calls and is not told how`);

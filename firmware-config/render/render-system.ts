@@ -1,5 +1,5 @@
-/** What production needs on a node beside the files of its processes, and the box does not. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Renders the system files that a node needs in production but not in the lab. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import type { ServiceSpec } from '../services/service-spec.js';
 import type { Site } from '../derive/site-nodes.js';
@@ -17,8 +17,8 @@ import {
 const UNITS = '/etc/systemd/system';
 
 /**
- * For systemd-sysusers; a user that a package has made already stays as it is. A group may own a folder before there is
- * a service with a user of its name.
+ * Renders the systemd-sysusers file. A user that a package has already created is left unchanged. Groups are listed
+ * separately, because one may own a directory without any service user of the same name.
  */
 function renderSysusers(services: readonly ServiceSpec[]): string {
   const users = new Set(services.map(({ user }) => user).filter((user) => user !== 'root'));
@@ -31,7 +31,7 @@ function renderSysusers(services: readonly ServiceSpec[]): string {
 }
 
 /** @throws CONFIG_INVALID when the site has no such node */
-export function renderSystem(site: Site, node: NodeDocument): readonly RenderedFile[] {
+export function renderSystem(site: Site, node: NodeConfig): readonly RenderedFile[] {
   const services = planServices(site, node);
   const hasNodeService = services.some(({ name }) => name === 'node');
   const units = [

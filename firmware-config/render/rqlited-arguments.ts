@@ -1,11 +1,11 @@
-/** Arguments of rqlited. Pure. */
+/** Command-line arguments for rqlited. Pure. */
 import { getNode, type Site } from '../derive/site-nodes.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 
-/** From 10 on the heartbeat flag has a name of its own (rqlite's documentation of its flags). */
+/** The heartbeat flag was renamed in rqlite 10 (see rqlite's documentation of its flags). */
 const HEARTBEAT_RENAMED_IN = 10;
 
-export function rqlitedArguments(site: Site, node: NodeDocument): readonly string[] {
+export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[] {
   const { rqliteHttp, rqliteRaft } = site.ports;
   const { address } = getNode(site, node.nodeId);
   const heartbeatFlag =
@@ -18,7 +18,8 @@ export function rqlitedArguments(site: Site, node: NodeDocument): readonly strin
     `${address}:${String(rqliteHttp)}`,
     '-raft-addr',
     `${address}:${String(rqliteRaft)}`,
-    // The same on every voter, DR too: a voter with longer timers keeps a dead leader in office (measured: 2.6-4.1 s).
+    // The timers must be equal on every voter, including DR. A voter with longer timers delays the replacement of a
+    // failed leader (measured: 2.6-4.1 s).
     heartbeatFlag,
     `${String(site.raft.heartbeatTimeoutMs)}ms`,
     '-raft-election-timeout',

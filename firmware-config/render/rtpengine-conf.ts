@@ -1,6 +1,6 @@
 /**
- * rtpengine 10.5.3: the settings proven for two nodes that hold each other's calls (docs/media-relay.md;
- * continuity rules 10, 17). Pure.
+ * Renders the config for rtpengine 10.5.3, with the settings tested for two nodes that replicate each other's calls
+ * (docs/media-relay.md; continuity rules 10, 17). Pure.
  */
 import {
   findPartner,
@@ -12,34 +12,35 @@ import {
   type Site,
 } from '../derive/site-nodes.js';
 import { REALTIME } from '../services/realtime.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';
 
-/** As syslog counts. At 6 it tells each command and each end of a call: 20 lines for every call. */
-const LOG_LEVELS: Readonly<Record<NodeDocument['logLevel'], number>> = {
+/** Syslog levels. At 6, rtpengine logs every command and call teardown, which is 20 lines per call. */
+const LOG_LEVELS: Readonly<Record<NodeConfig['logLevel'], number>> = {
   debug: 6,
   info: 5,
   warn: 4,
   error: 3,
 };
 
-/** From it a node's calls are copied to the recorder, and a node calls itself; distinct, so that ports never collide. */
+/**
+ * The loopback interface for copying a node's calls to the recorder and for its self-test calls. Each node has its own
+ * address, so ports never collide.
+ */
 function recorderInterface(site: Site, nodeId: string): string {
   return `${relayLoopbackOf(nodeId)}/127.0.0.${String(21 + fullNodeIndex(site, nodeId))}`;
 }
 
-/** The first is where media goes that belongs to no service address; the names are stored with a call and must exist on both partners. */
+/**
+ * Lists rtpengine's interfaces. The first is the default for media that belongs to no service address. Interface names
+ * are stored with each call, so they must exist on both partners.
+ */
 function interfaces(site: Site, nodes: readonly SiteNode[]): string {
   const service = nodes.map((node) => `${relayInterfaceOf(node.id)}/${node.serviceAddress ?? ''}`);
   return [...service, ...nodes.map((node) => recorderInterface(site, node.id))].join(';');
 }
 
-function redisLines(
-  site: Site,
-  node: NodeDocument,
-  partner: SiteNode | undefined,
-  password: string,
-): string[] {
+function redisLines(site: Site, node: NodeConfig, partner: SiteNode | undefined, password: string): string[] {
   const own = `${password}@127.0.0.1:${String(site.ports.redisOwn)}/${String(relayDatabaseOf(site, node.nodeId))}`;
   const tail = [
     '# A partner that is away must not keep this node from starting.',
@@ -63,8 +64,8 @@ function redisLines(
   ];
 }
 
-/** @param password of live state, without "@" and "/" */
-export function renderRtpengineConf(site: Site, node: NodeDocument, password: string): string {
+/** @param password The Redis password. It must not contain "@" or "/". */
+export function renderRtpengineConf(site: Site, node: NodeConfig, password: string): string {
   const own = getNode(site, node.nodeId);
   const partner = findPartner(site, node.nodeId);
   const lines = [

@@ -1,9 +1,9 @@
 /**
- * Configuration of the SIP engine (docs/sip-engine.md). Its sockets are bound on both service addresses of the pair,
- * whoever holds them (network-settings.ts); it speaks for those that are on an interface of the machine. Pure.
+ * Renders the SIP engine's config (docs/sip-engine.md). The engine binds both service addresses of the pair regardless
+ * of which node holds them (network-settings.ts), and serves those that are on a local interface. Pure.
  */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
@@ -13,8 +13,8 @@ import { sipFallback } from './sip-fallback.js';
 const LOOPBACK = '127.0.0.1';
 
 /**
- * Requests outside of a call that say who sends them. Phones send OPTIONS to see whether somebody is there, before they
- * have registered.
+ * Out-of-dialog requests that need authentication. OPTIONS is exempt, because phones use it to probe the server before
+ * they register.
  */
 const AUTHENTICATED = ['REGISTER', 'INVITE', 'SUBSCRIBE', 'PUBLISH', 'MESSAGE', 'REFER', 'NOTIFY', 'INFO'];
 
@@ -23,8 +23,11 @@ interface ServiceAddress {
   readonly address: string;
 }
 
-/** In the same order on both nodes. The ids begin tags and branches, by which a stray request finds its call. */
-function serviceAddresses(site: Site, node: NodeDocument): ServiceAddress[] {
+/**
+ * Returns the service addresses in the same order on both nodes. Their IDs prefix tags and branches, so that a
+ * misdirected request can be matched to its call.
+ */
+function serviceAddresses(site: Site, node: NodeConfig): ServiceAddress[] {
   const homes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
   return homes
     .flatMap((home) =>
@@ -33,7 +36,7 @@ function serviceAddresses(site: Site, node: NodeDocument): ServiceAddress[] {
     .toSorted((one, other) => (one.id < other.id ? -1 : 1));
 }
 
-function listens(site: Site, node: NodeDocument): string[] {
+function listens(site: Site, node: NodeConfig): string[] {
   const { sip, sipTls } = site.ports;
   return serviceAddresses(site, node).flatMap(({ address }) => [
     `udp:${address}:${String(sip)}`,
@@ -42,8 +45,11 @@ function listens(site: Site, node: NodeDocument): string[] {
   ]);
 }
 
-/** Rule 13: the engine writes its own snapshots. A node alone has nobody who would go on with its calls. */
-function continuity(site: Site, node: NodeDocument) {
+/**
+ * The engine writes its own snapshots (rule 13). A node without a partner needs none, because no other node would
+ * resume its calls.
+ */
+function continuity(site: Site, node: NodeConfig) {
   if (findPartner(site, node.nodeId) === undefined) return {};
   const store = (port: number): string => `${LOOPBACK}:${String(port)}`;
   const { redisOwn, redisPartner } = site.ports;
@@ -53,11 +59,12 @@ function continuity(site: Site, node: NodeDocument) {
 
 export function renderSipEngineJson(
   site: Site,
-  node: NodeDocument,
+  node: NodeConfig,
   { telephony, routing }: { readonly telephony: Telephony; readonly routing: Routing },
 ): string {
   const files = sipEngineFiles(node);
-  // A carrier has no password here, and many calls come from one address of it.
+  // Carriers are exempt from authentication and per-source limits: they have no password, and send many calls from one
+  // address.
   const carriers = [...new Set(telephony.trunks.flatMap(({ allowedSources }) => allowedSources))];
   const trunkHosts = telephony.trunks.map(({ host }) => host);
   const configuration = {
@@ -80,13 +87,16 @@ export function renderSipEngineJson(
       exemptSources: carriers,
     },
     limits: { trustedSources: carriers },
-    // A phone that registered one of their addresses as its own would get the calls that go there.
+    // These addresses are reserved, because a phone that registered one of them as its contact would receive the calls
+    // sent there.
     peers: [
       ...new Set([...carriers, ...trunkHosts, ...serviceAddresses(site, node).map(({ address }) => address)]),
     ],
-    // Phones and carriers on UDP take large datagrams, and many have no TCP: who tried it first would ring five seconds late.
+    // Never switch to TCP for large messages. UDP phones and carriers accept large datagrams and many have no TCP, so
+    // trying it first would delay ringing by five seconds.
     mtu: 0,
-    // Call control is back within 1.5 s on an idle machine, and later on a busy one; the caller hears ringing.
+    // Call control restarts within 1.5 s on an idle machine and takes longer on a busy one. The caller hears ringback
+    // meanwhile.
     pendingInviteMs: 5000,
     proxyKeyFile: files.proxyKey,
     fallback: sipFallback(site, node, telephony, routing),
@@ -97,7 +107,7 @@ export function renderSipEngineJson(
   return `${JSON.stringify(configuration, undefined, 2)}\n`;
 }
 
-/** @returns the credentials file: hashes by user */
+/** Renders the credentials file, which maps each user to its hashes. */
 export function renderSipUsers({ seats }: Telephony): string {
   const users = Object.fromEntries(seats.map(({ user, ha1 }) => [user, ha1]));
   return `${JSON.stringify(users, undefined, 2)}\n`;

@@ -1,7 +1,7 @@
 /**
- * The sandbox of a unit: the same for every service, loosened only by what the service needs, each time with the
- * reason. What it may not do fails with an error instead of ending it: a call that goes on without some luxury is
- * better than a call that ends. Pure.
+ * The systemd sandbox of a unit. It is the same for every service and is relaxed only where a service needs it, each
+ * time with a reason. A forbidden system call fails with an error instead of killing the process, because a degraded
+ * call is better than a dropped one. Pure.
  */
 import type { SandboxNeed, ServiceSpec } from '../services/service-spec.js';
 
@@ -38,12 +38,12 @@ const COMMON = [
   'MemorySwapMax=0',
 ];
 
-interface Loosening {
+interface Relaxation {
   readonly reason: string;
   readonly lines: readonly string[];
 }
 
-/** Directives whose value depends on the service, as they are when nothing is needed. */
+/** Strict defaults of the directives that a service may relax. */
 const STRICT: Readonly<Record<string, string>> = {
   MemoryDenyWriteExecute: 'yes',
   PrivateUsers: 'yes',
@@ -53,8 +53,11 @@ const STRICT: Readonly<Record<string, string>> = {
   UMask: '0077',
 };
 
-/** A list of address families or system calls adds to the lines above it; everything else replaces. */
-const NEEDS: Readonly<Record<SandboxNeed, Loosening>> = {
+/**
+ * Relaxations by need. Lists of address families and system calls add to the defaults; all other directives replace
+ * them.
+ */
+const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
   nodejs: {
     reason: 'V8 compiles at run time.',
     lines: ['MemoryDenyWriteExecute=no'],
@@ -81,7 +84,7 @@ const NEEDS: Readonly<Record<SandboxNeed, Loosening>> = {
   },
 };
 
-function realtime(priorityMax: number): Loosening {
+function realtime(priorityMax: number): Relaxation {
   return {
     reason: 'Media and adverts are late when anything else runs first (services/realtime.ts).',
     lines: [
@@ -92,21 +95,21 @@ function realtime(priorityMax: number): Loosening {
   };
 }
 
-/** Inside a user namespace a capability counts for nothing outside of it. */
-const OWN_CAPABILITIES: Loosening = {
+/** A capability inside a user namespace has no effect outside it. */
+const OWN_CAPABILITIES: Relaxation = {
   reason: 'Its capabilities must count for the machine.',
   lines: ['PrivateUsers=no'],
 };
 
 function capabilityLines(service: SandboxedService): string[] {
   const names = service.capabilities.map((name) => `CAP_${name.toUpperCase()}`).join(' ');
-  // Root has what it is bounded to; another user gets nothing without the second line.
+  // Root gets its whole bounding set. Any other user also needs ambient capabilities.
   return service.user === 'root'
     ? [`CapabilityBoundingSet=${names}`]
     : [`CapabilityBoundingSet=${names}`, `AmbientCapabilities=${names}`];
 }
 
-function loosenings(service: SandboxedService): Loosening[] {
+function relaxations(service: SandboxedService): Relaxation[] {
   const { needs, capabilities, realtimePriorityMax } = service;
   return [
     ...needs.map((need) => NEEDS[need]),
@@ -127,9 +130,9 @@ function writableLines(paths: readonly string[]): string[] {
   ];
 }
 
-/** @returns lines of a [Service] section */
+/** Returns the sandbox directives for a [Service] section. */
 export function sandboxLines(service: SandboxedService): readonly string[] {
-  const loosened = loosenings(service);
+  const loosened = relaxations(service);
   const replaced = new Set(
     loosened.flatMap(({ lines }) =>
       lines.filter((line) => !isAddition(line)).map((line) => line.split('=')[0] ?? ''),

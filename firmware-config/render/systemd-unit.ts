@@ -1,8 +1,8 @@
 /**
- * systemd units (Debian 12: 252) of a node's services. The same ServiceSpec runs under the supervisor of the box, so
- * wherever systemd leaves a choice, it is made as there. Pure.
+ * Renders the systemd units of a node's services, for systemd 252 (Debian 12). The lab supervisor runs the same
+ * `ServiceSpec`, so the units match its behaviour wherever systemd offers a choice. Pure.
  */
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import type { Command, DirectorySpec, ServiceSpec } from '../services/service-spec.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { RESTARTABLE } from '../schema/restartable.js';
@@ -10,12 +10,13 @@ import { nftablesPath } from './nftables.js';
 import { sandboxLines } from './systemd-sandbox.js';
 
 /**
- * A process that has not said READY=1 by then is ended. Far above what a busy machine needs: whoever is ended early begins all
- * over, and the others wait even longer for a core (seen: no process of three nodes became ready for minutes).
+ * A process that has not sent READY=1 by then is killed. This is far more than a busy machine needs, because a process
+ * that is killed early starts over and delays the others further (observed: no process on three nodes became ready for
+ * minutes).
  */
 const READY_DEADLINE_SECONDS = 60;
 
-/** As long as the window in which a service may end some times. */
+/** Equal to the window of the restart limit. */
 const REVIVAL_SECONDS = 30;
 
 const PACKET_FILTER_UNIT = 'wardline-packet-filter.service';
@@ -25,8 +26,8 @@ export function unitName(serviceName: string): string {
 }
 
 /**
- * One word of a command line: systemd splits at spaces and replaces % and $ (systemd.service(5)).
- * @throws RangeError for a line break, which no quoting carries: the whole unit would not load
+ * Quotes one command-line argument. systemd splits at spaces and expands % and $ (systemd.service(5)).
+ * @throws RangeError for a line break, which cannot be quoted and would stop the unit from loading.
  */
 function quoteWord(word: string): string {
   if (/[\r\n]/.test(word))
@@ -40,23 +41,23 @@ function commandLine(command: readonly string[]): string {
   return command.map(quoteWord).join(' ');
 }
 
-/** With root's rights and outside of the sandbox ("+"): what is made here is what the sandbox then shows. */
+/** Runs a command as root outside the sandbox ("+"), to prepare the files that the sandbox then exposes. */
 function asRoot(directive: 'ExecStartPre' | 'ExecStopPost', command: Command): string {
   return `${directive}=+${commandLine(command)}`;
 }
 
-/** Not RuntimeDirectory=: systemd empties that at each stop, and live state outlives the process that wrote it. */
+/** RuntimeDirectory= is not used, because systemd empties it at every stop and live state must outlive its process. */
 function makeDirectory({ path, mode, owner, group }: DirectorySpec): Command {
   return ['install', '-d', '-m', mode.toString(8).padStart(4, '0'), '-o', owner, '-g', group, path];
 }
 
-/** `sys-subsystem-net-devices-eth0.device`, escaped as systemd-escape(1) does it. */
+/** Returns a unit name such as `sys-subsystem-net-devices-eth0.device`, escaped as by systemd-escape(1). */
 function deviceUnit(interfaceName: string): string {
   const escaped = interfaceName.replace(/^\.|-/g, (one) => (one === '-' ? '\\x2d' : '\\x2e'));
   return `sys-subsystem-net-devices-${escaped}.device`;
 }
 
-function unitSection(spec: ServiceSpec, node: NodeDocument): string[] {
+function unitSection(spec: ServiceSpec, node: NodeConfig): string[] {
   const services = [...spec.after.map(unitName), PACKET_FILTER_UNIT];
   const needsInterface = spec.needs.includes('packets');
   const wanted = [...services, ...(needsInterface ? [deviceUnit(node.interface)] : [])].join(' ');
@@ -112,8 +113,8 @@ function processLines(spec: ServiceSpec): string[] {
   ];
 }
 
-/** @returns the file `unitName(spec.name)` */
-export function renderSystemdUnit(spec: ServiceSpec, node: NodeDocument): string {
+/** Renders the contents of the unit file named `unitName(spec.name)`. */
+export function renderSystemdUnit(spec: ServiceSpec, node: NodeConfig): string {
   const lines = [
     ...unitSection(spec, node),
     '',
@@ -133,14 +134,15 @@ export interface NamedUnit {
 }
 
 /**
- * systemd leaves a service alone that has ended too often (StartLimitBurst). These start it anew once its window is over:
- * what made it end may be gone, and in the night nobody comes. Whatever has failed otherwise, at a person's `stop` for one,
- * stays as it is.
+ * systemd stops restarting a service that has exited too often (StartLimitBurst). These units start it again once the
+ * window has passed, because the cause may be gone and no operator is present at night. A service that failed for
+ * another reason, such as during a manual `stop`, is left alone.
  */
 export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly NamedUnit[] {
   const starts = services.map(({ name, restartsMax }) => {
     const unit = unitName(name);
-    // Its Result is that of the last end, and does not say that the limit was hit (measured, 252).
+    // Check NRestarts, because Result describes only the last exit and does not show that the limit was hit (measured
+    // with systemd 252).
     const hasGivenUp = `test $(systemctl show --property=NRestarts --value ${unit}) -ge ${String(restartsMax)}`;
     const script = `systemctl --quiet is-failed ${unit} && ${hasGivenUp} && systemctl start --no-block ${unit}`;
     return `ExecStart=-${commandLine(['/bin/sh', '-c', script])}`;
@@ -172,10 +174,10 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
   ];
 }
 
-/** These carry out what people order at the panel (restart-commands.ts). */
-export function renderRestartUnits(node: NodeDocument): readonly NamedUnit[] {
+/** Renders the units that execute restart requests from the panel (restart-orders.ts). */
+export function renderRestartUnits(node: NodeConfig): readonly NamedUnit[] {
   const folder = restartFolder(node);
-  // Whoever failed too often would be refused without reset-failed.
+  // Without reset-failed, systemd would refuse to restart a service that has hit its start limit.
   const restart = 'systemctl reset-failed "$unit"; systemctl restart --no-block "$unit"';
   const script =
     'for file in "$0"/*; do name=${file##*/}; unit="wardline-$name.service"; rm -rf "$file"; ' +
@@ -205,8 +207,8 @@ export function renderRestartUnits(node: NodeDocument): readonly NamedUnit[] {
   ];
 }
 
-/** The unit that loads the packet filter before there is a network. */
-export function renderPacketFilterUnit(node: NodeDocument): NamedUnit {
+/** Renders the unit that loads the packet filter before the network comes up. */
+export function renderPacketFilterUnit(node: NodeConfig): NamedUnit {
   const load = commandLine(['/usr/sbin/nft', '-f', nftablesPath(node)]);
   const lines = [
     '[Unit]',

@@ -1,12 +1,12 @@
-/** Puts rendered files where they belong, or below another folder. */
+/** Writes rendered files to their paths, optionally below another root directory. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { RenderedFile } from './render-node.js';
 
 /**
- * A file that is there already keeps its group and mode: the service that reads it goes on reading it.
- * @param root folder below which they are written; default: the machine itself
- * @throws the system's error
+ * Writes the files. An existing file keeps its group and mode, so that its service can still read it.
+ * @param root The directory below which the files are written. Default: the root of this host.
+ * @throws The file system error.
  */
 export async function writeRendered(files: readonly RenderedFile[], root = '/'): Promise<void> {
   for (const { path, content, isSecret = false } of files) {

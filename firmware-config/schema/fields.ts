@@ -1,4 +1,6 @@
-/** Fields that several documents have. The `description` of a field is the fix that is shown when it is wrong. */
+/**
+ * Fields shared by several config schemas. A field's `description` is the fix that is shown when its value is invalid.
+ */
 import Type from 'typebox';
 
 export const strict = { additionalProperties: false } as const;
@@ -17,7 +19,7 @@ export const name = Type.String({
   description: 'Give a name of at most 64 characters.',
 });
 
-/** What people read, in both languages of the panel. */
+/** Display names in both panel languages. */
 export const names = Type.Object({ zh: name, en: name }, strict);
 
 export const address = (what: string) =>
@@ -50,7 +52,7 @@ export const count = (minimum: number, maximum: number, defaultCount?: number) =
     description: `Give a whole number from ${String(minimum)} to ${String(maximum)}.`,
   });
 
-export const truth = (defaultValue: boolean) =>
+export const flag = (defaultValue: boolean) =>
   Type.Boolean({ default: defaultValue, description: 'Write true or false.' });
 
 export const path = (defaultPath?: string) =>

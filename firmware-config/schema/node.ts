@@ -1,9 +1,9 @@
-/** The node document: what differs between the machines of a site. Unknown keys are refused. */
+/** Schema of the node config: the settings that differ between the machines of a site. Unknown keys are rejected. */
 import Type, { type Static } from 'typebox';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { path, port, strict, version } from './fields.js';
 
-export const NodeDocumentSchema = Type.Object(
+export const NodeConfigSchema = Type.Object(
   {
     version,
     nodeId: Type.String({
@@ -15,13 +15,13 @@ export const NodeDocumentSchema = Type.Object(
       default: DEFAULTS.interface,
       description: 'Give the name of the network interface on the service LAN, such as eth0.',
     }),
-    /** Where the machine's own SSH listens: the packet filter lets it in there. */
+    /** The port of the host's SSH server, which the packet filter opens. */
     sshPort: port(DEFAULTS.sshPort),
     logLevel: Type.Enum(['debug', 'info', 'warn', 'error'], {
       default: 'info',
       description: 'Use "debug", "info", "warn" or "error".',
     }),
-    /** Major version of the rqlited in use: its flags were renamed in 10. */
+    /** Major version of rqlited. Its flags were renamed in version 10. */
     rqlitedMajor: Type.Integer({
       minimum: 8,
       maximum: 99,
@@ -39,16 +39,18 @@ export const NodeDocumentSchema = Type.Object(
       },
       { ...strict, default: {} },
     ),
-    /** Without key and certificate the node makes its own. Group wardline-sip must be able to read the files. */
+    /**
+     * Without a key and certificate, the node generates its own. The files must be readable by the group wardline-sip.
+     */
     sipTls: Type.Optional(
       Type.Object(
         {
           keyFile: Type.Optional(path()),
-          /** With its chain. */
+          /** The certificate with its chain. */
           certFile: Type.Optional(path()),
-          /** Who signs the certificates of carriers; absent: the public authorities. */
+          /** The CA that signs the carriers' certificates. Default: the public CAs. */
           caFile: Type.Optional(path()),
-          /** 48 bytes, the same on both partners: either resumes a phone's session. */
+          /** 48 bytes, identical on both partners, so that either can resume a phone's TLS session. */
           ticketKeysFile: Type.Optional(path()),
         },
         strict,
@@ -58,4 +60,4 @@ export const NodeDocumentSchema = Type.Object(
   strict,
 );
 
-export type NodeDocument = Static<typeof NodeDocumentSchema>;
+export type NodeConfig = Static<typeof NodeConfigSchema>;

@@ -1,6 +1,7 @@
 /**
- * Services that a person may restart from the panel: calls go on while one of them is away. Not keepalived, which would take
- * its addresses along: they are moved. Not the node service, which takes the order; its watchdog ends it when it hangs.
+ * Services that an operator may restart from the panel, because calls continue while any one of them is down.
+ * keepalived is excluded because restarting it would drop its addresses; move them instead. The node service is
+ * excluded because it handles the request, and its watchdog restarts it if it hangs.
  */
 export const RESTARTABLE = [
   'calls',

@@ -1,11 +1,11 @@
-/** What a person may be at the panel. Pure; the pages know it, too. */
+/** The roles of panel users. Pure; the browser code imports it too. */
 
 export const ROLES = [
   'operations',
   'dutyManager',
   'supervisor',
   'complianceOfficer',
-  'callTaker',
+  'agent',
   'auditor',
   'wallBoard',
   'integration',
@@ -17,15 +17,16 @@ export const ROLES = [
 export type Role = (typeof ROLES)[number];
 
 /**
- * GB/T 22239-2019 8.1.5: who runs the system, who gives rights and who watches both are different people; 8.1.7.2: and who
- * gives rights has no other post. Whoever did could give himself what he lacks, or watch himself.
+ * Separation of duties. GB/T 22239-2019 8.1.5 requires different people to run the system, grant permissions and audit
+ * both; 8.1.7.2 forbids the security administrator any other post. Otherwise one person could grant themselves
+ * permissions or audit their own actions.
  */
-const STANDS_ALONE: readonly Role[] = ['securityAdministrator', 'auditAdministrator'];
-/** Reads what was done and does nothing. */
-const ONLY_READS: readonly string[] = ['auditor'];
+const EXCLUSIVE_ROLES: readonly Role[] = ['securityAdministrator', 'auditAdministrator'];
+/** Read-only roles, which can be combined with any other. */
+const READ_ONLY_ROLES: readonly string[] = ['auditor'];
 
-/** @returns roles that one account must not hold together; empty: it may */
+/** Returns the roles that one account may not hold together, or an empty list if the combination is allowed. */
 export function findForbiddenCombination(roles: readonly string[]): readonly string[] {
-  const acting = roles.filter((role) => !ONLY_READS.includes(role));
-  return acting.length > 1 && STANDS_ALONE.some((role) => acting.includes(role)) ? acting : [];
+  const acting = roles.filter((role) => !READ_ONLY_ROLES.includes(role));
+  return acting.length > 1 && EXCLUSIVE_ROLES.some((role) => acting.includes(role)) ? acting : [];
 }

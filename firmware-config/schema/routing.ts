@@ -1,6 +1,6 @@
 /**
- * The routing document: departments, numbers, hours, words. Unknown keys are refused. The `description` of a field is
- * the fix that is shown when the field is wrong.
+ * Schema of the routing config: departments, numbers, business hours and keywords. Unknown keys are rejected. A field's
+ * `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
 import { id, names, strict, version } from './fields.js';
@@ -83,7 +83,7 @@ export const DepartmentSchema = Type.Object(
   strict,
 );
 
-export const RoutingDocumentSchema = Type.Object(
+export const RoutingConfigSchema = Type.Object(
   {
     version,
     numberPlan: Type.Object(
@@ -167,7 +167,7 @@ export const RoutingDocumentSchema = Type.Object(
         {
           id: id('the rule'),
           number: numberPattern,
-          /** None: nobody may call these numbers. */
+          /** An empty list bars calls to these numbers. */
           trunkIds: Type.Array(id('the trunk'), {
             maxItems: 8,
             description: 'List the trunks in the order in which they are tried.',
@@ -182,4 +182,4 @@ export const RoutingDocumentSchema = Type.Object(
   strict,
 );
 
-export type Routing = Static<typeof RoutingDocumentSchema>;
+export type Routing = Static<typeof RoutingConfigSchema>;

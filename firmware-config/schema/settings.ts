@@ -1,10 +1,10 @@
-/** What of the telephony document the hospital changes in the panel, as a document of its own. */
+/** Schema of the settings config: the part of the telephony config that the hospital edits in the panel. */
 import Type, { type Static } from 'typebox';
 import { strict } from './fields.js';
-import { TelephonyDocumentSchema } from './telephony.js';
+import { TelephonyConfigSchema } from './telephony.js';
 
 const { hospital, queues, dispatch, wrapUpMs, ringFirstMs, notReadyReasons, dispositions, prompts } =
-  TelephonyDocumentSchema.properties;
+  TelephonyConfigSchema.properties;
 
 export const SettingsSchema = Type.Object(
   { hospital, queues, dispatch, wrapUpMs, ringFirstMs, notReadyReasons, dispositions, prompts },

@@ -1,14 +1,15 @@
 /**
- * How people sign in whose accounts the hospital keeps elsewhere: in its directory (LDAP, Active Directory), or at its
- * sign-in page (OpenID Connect). Secrets are in files that only the panel's user reads; they are never in a document.
+ * Schema for signing in with accounts from the enterprise directory (LDAP, Active Directory) or from single sign-on
+ * (OpenID Connect). Secrets are never in a config; they are in files that only the panel's user can read.
  */
 import Type, { type Static } from 'typebox';
 import { id, names, path, strict } from './fields.js';
 import { ROLES } from './roles.js';
 
 /**
- * What a group may give. A duty manager has a local account, which works when no directory does (continuity rule 20);
- * programs have no groups; and a wall board stays logged in for months, in which the directory is not asked for it.
+ * Roles that a directory group can grant. A duty manager needs a local account that works when the directory is down
+ * (continuity rule 20). API accounts have no groups. A wall board stays logged in for months without being checked
+ * against the directory.
  */
 export const GROUP_ROLES = ROLES.filter(
   (role) => role !== 'dutyManager' && role !== 'integration' && role !== 'wallBoard',
@@ -49,7 +50,7 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
           }),
           { minItems: 1, maxItems: GROUP_ROLES.length, description: 'List at least one role.' },
         ),
-        /** Whose callers and records its call-takers and supervisors see. */
+        /** The departments whose callers and CDRs the group's agents and supervisors can see. */
         departments: Type.Array(id('a department'), {
           maxItems: 200,
           default: [],
@@ -63,7 +64,7 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
 
 const LdapSchema = Type.Object(
   {
-    /** Asked in this order. Without "ldap://": a connection that is made secure by StartTLS can be made insecure again. */
+    /** Servers are tried in this order. "ldap://" is not allowed, because StartTLS can be downgraded. */
     servers: Type.Array(
       Type.String({
         pattern: '^ldaps://[A-Za-z0-9.-]+(:\\d{1,5})?$',
@@ -72,14 +73,14 @@ const LdapSchema = Type.Object(
       { minItems: 1, maxItems: 4, description: 'List one to four servers of the directory.' },
     ),
     caFile: Type.Optional(path()),
-    /** Finds people and groups; it needs to read no more. */
+    /** The account that searches for users and groups. It needs no other read access. */
     readerDn: dn('the account that the panel looks for people with'),
     readerPasswordFile: path(),
     peopleDn: dn('what people are below'),
-    /** What people type as their name: uid, or sAMAccountName in Active Directory. */
+    /** The attribute that holds the login name: uid, or sAMAccountName in Active Directory. */
     nameAttribute: attribute('uid'),
     displayNameAttribute: attribute('cn'),
-    /** Of a group: the DNs of its members. */
+    /** The group attribute that lists the DNs of the members. */
     memberAttribute: attribute('member'),
     groups: groupsOf(dn('a group')),
   },
@@ -101,10 +102,10 @@ const OidcSchema = Type.Object(
       default: 'openid profile',
       description: 'Give scopes with a space between them, "openid" first.',
     }),
-    /** What becomes the name of the account; people are known by `sub`, whatever they are called. */
+    /** The claim used as the account name. Users are identified by `sub`, regardless of their name. */
     nameClaim: claim('preferred_username'),
     groupsClaim: claim('groups'),
-    /** What stands on the button of the login page. */
+    /** The label of the button on the login page. */
     names,
     groups: groupsOf(longText('Give the group as the claim has it.')),
   },

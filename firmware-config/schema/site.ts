@@ -1,13 +1,13 @@
 /**
- * The site document: what is the same on every node of a site, its DR site and its witness. Unknown keys are refused.
- * The `description` of a field is the fix that is shown when the field is wrong.
+ * Schema of the site config: the settings shared by all nodes of the primary site, the DR site and the witness. Unknown
+ * keys are rejected. A field's `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { address, count, milliseconds, port, strict, version } from './fields.js';
 import { SignInSchema } from './sign-in.js';
 
-export const PlaceSchema = Type.Object(
+export const LocationSchema = Type.Object(
   {
     id: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
     subnet: Type.String({
@@ -35,7 +35,7 @@ export const SiteNodeSchema = Type.Object(
   strict,
 );
 
-export const SiteDocumentSchema = Type.Object(
+export const SiteConfigSchema = Type.Object(
   {
     version,
     siteId: Type.String({
@@ -43,7 +43,7 @@ export const SiteDocumentSchema = Type.Object(
       description: 'Use a short name of a-z, 0-9 and "-".',
     }),
     layout: Type.Enum(['pair+dr', 'two-two-one'], { description: 'Use "pair+dr" or "two-two-one".' }),
-    places: Type.Array(PlaceSchema, {
+    places: Type.Array(LocationSchema, {
       minItems: 2,
       maxItems: 3,
       description: 'List the places "site" and "dr".',
@@ -109,14 +109,14 @@ export const SiteDocumentSchema = Type.Object(
     ),
     media: Type.Object(
       {
-        /** Shown, not enforced. */
+        /** Displayed only; not enforced. */
         callsMax: Type.Integer({
           minimum: 1,
           maximum: 10_000,
           default: DEFAULTS.media.callsMax,
           description: 'Give how many calls at a time one node of this site carries, as measured.',
         }),
-        /** rtpengine's only back-stop against calls that nobody ends. */
+        /** rtpengine's only safeguard against calls that are never ended. */
         finalTimeoutSeconds: Type.Integer({
           minimum: 600,
           maximum: 86_400,
@@ -132,18 +132,20 @@ export const SiteDocumentSchema = Type.Object(
       },
       { ...strict, default: {} },
     ),
-    /** Of calls: with their steps and triggers they are deleted then. */
+    /** CDR retention. Older CDRs are deleted with their steps and triggers. */
     records: Type.Object(
       { keepYears: count(2, 100, DEFAULTS.records.keepYears) },
       { ...strict, default: {} },
     ),
-    /** Of the hospital, whatever its machines have: opening hours, nightly work and the pages go by it. */
+    /**
+     * The hospital's time zone, regardless of the hosts' settings. Business hours, nightly jobs and the panel use it.
+     */
     timeZone: Type.String({
       pattern: '^[A-Z][A-Za-z_-]*(/[A-Z][A-Za-z0-9_+-]*)*$',
       default: DEFAULTS.timeZone,
       description: 'Give the name of a time zone such as Asia/Shanghai.',
     }),
-    /** Leads to both service addresses and to DR (continuity rule 26). */
+    /** A DNS name that resolves to both service addresses and to the DR site (continuity rule 26). */
     hostName: Type.Optional(
       Type.String({
         pattern: '^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$',
@@ -151,11 +153,11 @@ export const SiteDocumentSchema = Type.Object(
         description: 'Give the DNS name of the panel in lower case, such as wardline.hospital.example.',
       }),
     ),
-    /** Without it there are local accounts only. */
+    /** If absent, only local accounts can sign in. */
     signIn: Type.Optional(SignInSchema),
   },
   strict,
 );
 
-export type SiteDocument = Static<typeof SiteDocumentSchema>;
-export type SiteNode = SiteDocument['nodes'][number];
+export type SiteConfig = Static<typeof SiteConfigSchema>;
+export type SiteNode = SiteConfig['nodes'][number];

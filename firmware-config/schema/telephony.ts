@@ -1,11 +1,11 @@
 /**
- * The telephony document: seats, call-takers, queues, trunks. Unknown keys are refused. The `description` of a field
- * is the fix that is shown when the field is wrong. It holds the hashes of passwords and PINs: whoever reads it can
- * register as any seat.
+ * Schema of the telephony config: seats, agents, queues and trunks. Unknown keys are rejected. A field's `description`
+ * is the fix that is shown when its value is invalid. The config holds password and PIN hashes, so read access is
+ * enough to register as any seat.
  */
 import Type, { type Static } from 'typebox';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
-import { count, id, milliseconds, names, path, port, strict, truth, version } from './fields.js';
+import { count, id, milliseconds, names, path, port, strict, flag, version } from './fields.js';
 
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
@@ -33,7 +33,7 @@ const userName = Type.String({
   description: 'Give a user name of letters, digits, ".", "_" and "-".',
 });
 
-/** A carrier may take the number for it. */
+/** Allows a leading "+", because a carrier may use the telephone number as the user name. */
 const trunkUser = Type.String({
   pattern: '^\\+?[A-Za-z0-9._-]{1,64}$',
   description:
@@ -53,7 +53,7 @@ export const SeatSchema = Type.Object(
   {
     id: id('the seat'),
     extension: digits('the number of the phone inside the house', 7, '8001'),
-    /** By which the phone registers. */
+    /** The SIP user with which the phone registers. */
     user: userName,
     ha1: Type.Object(
       { sha256: hex(64, 'the SHA-256'), md5: Type.Optional(hex(32, 'the MD5')) },
@@ -62,10 +62,10 @@ export const SeatSchema = Type.Object(
     media,
     departments: listOf('department'),
     skills: listOf('skill'),
-    takesEmergencies: truth(false),
-    /** False: it reaches the house, and help. For phones that anybody can come to. */
-    callsOutside: truth(true),
-    /** The node that alone offers calls to it (continuity rule 16); without it, call control chooses. */
+    takesEmergencies: flag(false),
+    /** If false, the phone can call only internal and emergency numbers. Intended for phones in public areas. */
+    callsOutside: flag(true),
+    /** The only node that offers calls to this seat (continuity rule 16). If absent, call control chooses one. */
     dispatchNode: Type.Optional(
       Type.String({
         pattern: '^[a-z][a-z0-9]{0,7}$',
@@ -76,7 +76,7 @@ export const SeatSchema = Type.Object(
   strict,
 );
 
-export const CallTakerSchema = Type.Object(
+export const AgentSchema = Type.Object(
   {
     id: digits('what the call-taker dials to log in', 16, '1001'),
     name: Type.String({
@@ -92,10 +92,10 @@ export const CallTakerSchema = Type.Object(
     departments: listOf('department'),
     skills: listOf('skill'),
     language: Type.Enum(['zh', 'en'], { default: 'zh', description: 'Use "zh" or "en".' }),
-    /** Who is logged in by it in the panel is this call-taker there. */
+    /** The panel account that belongs to this agent. */
     account: Type.Optional(
       Type.String({
-        // As the house may write it in its directory, such as "li.wei@hospital.example".
+        // Allows names as the enterprise directory writes them, such as "li.wei@hospital.example".
         pattern: '^\\S(.{0,126}\\S)?$',
         description: 'Give the name of an account of the panel, or leave it out.',
       }),
@@ -139,7 +139,7 @@ export const QueueSchema = Type.Object(
     }),
     ringMs: milliseconds(3000, 120_000, TELEPHONY_DEFAULTS.queue.ringMs),
     maxWaitMs: milliseconds(10_000, DAY_MS, TELEPHONY_DEFAULTS.queue.maxWaitMs),
-    /** Without it, who has waited so long hears that nobody is free. */
+    /** If absent, a caller who has waited for `maxWaitMs` hears that no agent is available. */
     overflowTo: Type.Optional(id('the department')),
     callbackAfterMs: Type.Optional(milliseconds(0, DAY_MS)),
     announceEveryMs: Type.Optional(milliseconds(10_000, HOUR_MS)),
@@ -171,7 +171,7 @@ export const TrunkSchema = Type.Object(
       default: 'udp',
       description: 'Use "udp", "tcp" or "tls".',
     }),
-    /** Whatever comes from there is believed to be the carrier and is not asked for a password. */
+    /** Requests from these addresses are trusted as the carrier's and are not challenged. */
     allowedSources: Type.Array(
       Type.String({
         pattern:
@@ -183,21 +183,21 @@ export const TrunkSchema = Type.Object(
     user: Type.Optional(trunkUser),
     passwordFile: Type.Optional(path()),
     callsMax: count(1, 10_000),
-    /** 0: never, for a carrier that answers no OPTIONS and would count as down. */
+    /** 0 disables the probes, for a carrier that ignores OPTIONS and would otherwise count as down. */
     optionsEverySeconds: count(0, 3600, TELEPHONY_DEFAULTS.trunk.optionsEverySeconds),
-    isEmergencyTrunk: truth(false),
-    /** The trunk whose calls it takes when that one is down or full. */
+    isEmergencyTrunk: flag(false),
+    /** The trunk whose calls this one takes when it is down or full. */
     backupFor: Type.Optional(id('the trunk')),
-    /** What the called see. */
+    /** The caller ID shown to called parties. */
     callerId: number('+861065129000'),
     numberFormat: Type.Enum(['e164', 'national'], {
       default: 'e164',
       description: 'Use "e164" for numbers such as +861088880000, "national" for 01088880000.',
     }),
-    /** Where emergencies are rung outside over this trunk, when that differs from emergencyOutside.number. */
+    /** The external emergency number for this trunk, if it differs from emergencyOutside.number. */
     emergencyOutsideNumber: Type.Optional(number('120')),
     media,
-    /** How its calls come to the DR site after a promotion (continuity rule 24). */
+    /** How this trunk's calls reach the DR site after a promotion (continuity rule 24). */
     drWay: Type.Enum(['registers', 'overflow', 'manual'], {
       description: 'Use "registers", "overflow" (the carrier does it) or "manual".',
     }),
@@ -241,7 +241,7 @@ const PromptsSchema = Type.Object(
   { ...strict, default: {} },
 );
 
-export const TelephonyDocumentSchema = Type.Object(
+export const TelephonyConfigSchema = Type.Object(
   {
     version,
     realm: Type.String({
@@ -264,7 +264,7 @@ export const TelephonyDocumentSchema = Type.Object(
       maxItems: 2000,
       description: 'List the seats, at least one.',
     }),
-    callTakers: Type.Array(CallTakerSchema, {
+    agents: Type.Array(AgentSchema, {
       default: [],
       maxItems: 5000,
       description: 'List at most 5000 call-takers.',
@@ -285,20 +285,23 @@ export const TelephonyDocumentSchema = Type.Object(
     }),
     emergencyOutside: EmergencyOutsideSchema,
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
-    /** With a free seat a caller hears ringing first, and is answered and greeted after this time; 0: at once. */
+    /**
+     * If a seat is free, the caller hears ringback for up to this long before being answered and greeted. 0 answers
+     * immediately.
+     */
     ringFirstMs: milliseconds(0, 30_000, TELEPHONY_DEFAULTS.ringFirstMs),
-    /** How often each way of an emergency is tried, from outside; 0: never. */
+    /** Interval between external test calls on each emergency route. 0 disables them. */
     testCallsEverySeconds: count(0, 86_400, TELEPHONY_DEFAULTS.testCallsEverySeconds),
     pinRules: PinRulesSchema,
     prompts: PromptsSchema,
-    /** As people call it: stands on every page of the panel. */
+    /** The hospital's display name, shown on every page of the panel. */
     hospital: Type.Optional(names),
   },
   strict,
 );
 
-export type Telephony = Static<typeof TelephonyDocumentSchema>;
+export type Telephony = Static<typeof TelephonyConfigSchema>;
 export type TelephonySeat = Telephony['seats'][number];
-export type TelephonyCallTaker = Telephony['callTakers'][number];
+export type TelephonyAgent = Telephony['agents'][number];
 export type TelephonyQueue = Telephony['queues'][number];
 export type TelephonyTrunk = Telephony['trunks'][number];

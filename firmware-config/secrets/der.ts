@@ -1,6 +1,6 @@
-/** Distinguished encoding (X.690), as far as certificates need it. Pure. */
+/** DER encoding (X.690), as far as certificates need it. Pure. */
 
-/** Tag, length, value; up to 65 535 bytes. */
+/** Encodes a tag, length and value. The value may have up to 65 535 bytes. */
 export function der(tag: number, ...parts: readonly Buffer[]): Buffer {
   const value = Buffer.concat(parts);
   const { length } = value;
@@ -10,14 +10,14 @@ export function der(tag: number, ...parts: readonly Buffer[]): Buffer {
 
 export const SEQUENCE = 0x30;
 
-/** From before any clock that stands still to the end of time, as RFC 5280 4.1.2.5 writes it. */
-export const FOR_EVER = der(
+/** A validity period from 1970, which covers an unset clock, to the "no expiry" date of RFC 5280 4.1.2.5. */
+export const NO_EXPIRY = der(
   SEQUENCE,
   der(0x17, Buffer.from('700101000000Z')),
   der(0x18, Buffer.from('99991231235959Z')),
 );
 
-/** A name that is a common name alone. */
+/** Encodes a distinguished name that consists only of a common name. */
 export function commonName(name: string): Buffer {
   const attribute = der(SEQUENCE, Buffer.from('0603550403', 'hex'), der(0x0c, Buffer.from(name)));
   return der(SEQUENCE, der(0x31, attribute));

@@ -1,20 +1,23 @@
 /**
- * The certificate by which browsers know the panel, whichever node serves it: a browser remembers that somebody has let it in
- * by the very bytes, so another one after a takeover would shut the page out until it is let in again. Made from 32 secret
- * bytes that all nodes have, with signatures that have no randomness (RFC 6979). ECDSA on P-256, because browsers take no
- * Ed25519. The only file that knows @noble/curves.
+ * The panel's TLS certificate, which is identical on every node. A browser ties a certificate exception to the exact
+ * bytes, so a different certificate after a takeover would block the page until the user accepted it again. It is
+ * derived from 32 secret bytes that all nodes share, with deterministic signatures (RFC 6979). It uses ECDSA on P-256,
+ * because browsers do not accept Ed25519. This is the only file that imports @noble/curves.
  */
 import { createECDH, createHash, createPrivateKey, createPublicKey } from 'node:crypto';
 import { p256 } from '@noble/curves/nist.js';
-import { certificatePem, commonName, der, FOR_EVER, SEQUENCE } from './der.js';
-import type { LastingCertificate } from './deterministic-certificate.js';
+import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
+import type { DerivedCertificate } from './deterministic-certificate.js';
 import type { Site } from '../derive/site-nodes.js';
 
 const ECDSA_SHA256 = der(SEQUENCE, Buffer.from('06082a8648ce3d040302', 'hex'));
 const VERSION_3 = Buffer.from('a003020102', 'hex');
-/** Critical, CA:FALSE: machines that are told to trust it trust this site's panel, and nothing that its key could sign. */
+/**
+ * Critical, CA:FALSE. A machine that trusts the certificate trusts only this site's panel, not other certificates
+ * signed with its key.
+ */
 const BASIC_CONSTRAINTS = Buffer.from('300c0603551d130101ff04023000', 'hex');
-/** For servers. */
+/** Server authentication only. */
 const EXTENDED_KEY_USAGE = Buffer.from('30130603551d25040c300a06082b06010505070301', 'hex');
 const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
 
@@ -37,8 +40,8 @@ function keyOf(seed: Buffer): ReturnType<typeof createPrivateKey> {
   return createPrivateKey({ key: jwk, format: 'jwk' });
 }
 
-/** @param seed 32 bytes that nobody else knows */
-export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): LastingCertificate {
+/** @param seed 32 secret bytes. */
+export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): DerivedCertificate {
   const names = ['localhost', 'wardline', ...(hostName === undefined ? [] : [hostName])];
   const own = nodes.flatMap(({ address, serviceAddress }) =>
     serviceAddress === undefined ? [address] : [address, serviceAddress],
@@ -49,12 +52,13 @@ export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): L
   const rest = Buffer.concat([
     ECDSA_SHA256,
     subject,
-    FOR_EVER,
+    NO_EXPIRY,
     subject,
     createPublicKey(key).export({ format: 'der', type: 'spki' }),
     der(0xa3, der(SEQUENCE, BASIC_CONSTRAINTS, EXTENDED_KEY_USAGE, subjectAltName(names, addresses))),
   ]);
-  // Another one for other addresses: browsers refuse two certificates of one issuer and number.
+  // Derive the serial number from the contents, because browsers reject two different certificates with the same issuer
+  // and serial number.
   const serial = createHash('sha256').update(rest).digest().subarray(0, 16);
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40;
   const signed = der(SEQUENCE, VERSION_3, der(0x02, serial), rest);

@@ -1,9 +1,9 @@
 /**
- * Hashes that a telephony document holds in place of passwords and PINs, and the key that is made from them. Pure
- * but for node:crypto.
+ * Password and PIN hashes for the telephony config, and the keys derived from its shared secret. Pure apart from
+ * node:crypto.
  */
 import { createHash, createHmac, scrypt, scryptSync, timingSafeEqual } from 'node:crypto';
-import { makeLastingCertificate, type LastingCertificate } from './deterministic-certificate.js';
+import { deriveCertificate, type DerivedCertificate } from './deterministic-certificate.js';
 import type { Telephony } from '../schema/telephony.js';
 
 export interface Ha1 {
@@ -11,7 +11,9 @@ export interface Ha1 {
   readonly md5: string;
 }
 
-/** H(user:realm:password) in both algorithms (RFC 7616 3.4.2). MD5 is for phones that know nothing better. */
+/**
+ * Computes H(user:realm:password) with both algorithms (RFC 7616 3.4.2). MD5 is for phones that support nothing better.
+ */
 export function makeHa1(user: string, realm: string, password: string): Ha1 {
   const hash = (algorithm: 'sha256' | 'md5'): string =>
     createHash(algorithm).update(`${user}:${realm}:${password}`).digest('hex');
@@ -26,13 +28,13 @@ export interface ScryptCost {
 }
 
 /**
- * 16 MiB and about 50 ms of a core, what a login may cost. It delays whoever has the file, no more: to guess a PIN of
- * four digits takes some minutes.
+ * 16 MiB and about 50 ms of CPU, which is acceptable for a login. It only slows down an attacker who has the file: a
+ * four-digit PIN can be guessed in minutes.
  */
 export const PIN_COST: ScryptCost = { N: 16_384, r: 8, p: 1 };
 
 const HASH_BYTES = 32;
-/** Below, guessing is free; above, every login would hold a core for longer than a phone waits. */
+/** Below this range guessing is almost free. Above it, each login would take longer than a phone waits. */
 const N_RANGE = { min: 1024, max: 131_072 };
 const BYTES_MAX = 256 * 1024 * 1024;
 
@@ -40,7 +42,7 @@ function memoryOf({ N, r, p }: ScryptCost): number {
   return 128 * r * (N + p);
 }
 
-/** Twice what is needed: Node refuses at the limit. */
+/** Allows twice the required memory, because Node rejects a limit that is met exactly. */
 function optionsOf(cost: ScryptCost) {
   return { ...cost, maxmem: 2 * memoryOf(cost) };
 }
@@ -49,12 +51,16 @@ function pinHashText({ N, r, p }: ScryptCost, salt: Buffer, hash: Buffer): strin
   return ['scrypt', N, r, p, salt.toString('base64'), hash.toString('base64')].join('$');
 }
 
-/** @returns `scrypt$N$r$p$salt$hash`, both in base64. @param salt 16 random bytes, of nobody else */
+/**
+ * Hashes a PIN.
+ * @param salt 16 random bytes, unique to this PIN.
+ * @returns `scrypt$N$r$p$salt$hash`, with the salt and hash in base64.
+ */
 export function hashPin(pin: string, salt: Buffer, cost: ScryptCost = PIN_COST): string {
   return pinHashText(cost, salt, scryptSync(pin, salt, HASH_BYTES, optionsOf(cost)));
 }
 
-/** The same on a thread of its own, for a process that has calls. */
+/** Like `hashPin`, but runs in the thread pool, for processes that handle calls. */
 export function makePinHash(pin: string, salt: Buffer): Promise<string> {
   return new Promise((resolve, reject) => {
     scrypt(pin, salt, HASH_BYTES, optionsOf(PIN_COST), (error, hash) => {
@@ -75,7 +81,11 @@ function readPinHash(text: string): PinHash {
   return { N: Number(N), r: Number(r), p: Number(p), salt: bytes(salt), hash: bytes(hash) };
 }
 
-/** @param text of the shape that the schema checks. @returns what scrypt would refuse, or who logs in would wait for */
+/**
+ * Checks the cost parameters of a PIN hash.
+ * @param text A hash in the format that the schema requires.
+ * @returns A problem description if scrypt would reject the parameters or logins would be too slow.
+ */
 export function findPinHashProblem(text: string): string | undefined {
   const cost = readPinHash(text);
   const { N } = cost;
@@ -86,8 +96,11 @@ export function findPinHashProblem(text: string): string | undefined {
   return undefined;
 }
 
-/** Takes as long for a wrong PIN as for the right one, on a thread of its own. @param pinHash of a checked document */
-export function isPinRight(pin: string, pinHash: string): Promise<boolean> {
+/**
+ * Verifies a PIN in constant time, in the thread pool.
+ * @param pinHash A hash from a validated config.
+ */
+export function verifyPin(pin: string, pinHash: string): Promise<boolean> {
   const { salt, hash, ...cost } = readPinHash(pinHash);
   return new Promise((resolve, reject) => {
     scrypt(pin, salt, HASH_BYTES, optionsOf(cost), (error, made) => {
@@ -100,49 +113,68 @@ export function isPinRight(pin: string, pinHash: string): Promise<boolean> {
 type Shared = Pick<Telephony, 'sharedSecret'>;
 
 /**
- * Keys that both nodes have. Processes that run for months and those that start today have to agree on them, so that they
- * are made from nothing that people change, such as a phone's password.
+ * Derives a key that both nodes share. Processes started months apart must agree on it, so it depends on nothing that
+ * users change, such as a phone's password.
  */
 function makeSharedKey({ sharedSecret }: Shared, purpose: string): Buffer {
   return createHmac('sha256', Buffer.from(sharedSecret, 'hex')).update(`wardline ${purpose}`).digest();
 }
 
-/** Of the nonces that phones are challenged with. @returns 64 hexadecimal digits */
+/**
+ * Derives the key for digest nonces.
+ * @returns 64 hexadecimal digits.
+ */
 export function makeNonceKey(telephony: Shared): string {
   return makeSharedKey(telephony, 'nonce key').toString('hex');
 }
 
-/** By which the engines of two partners know what the other has written. @returns 64 hexadecimal digits */
+/**
+ * Derives the key with which the partners' SIP engines authenticate each other's data.
+ * @returns 64 hexadecimal digits.
+ */
 export function makeProxyKey(telephony: Shared): string {
   return makeSharedKey(telephony, 'proxy key').toString('hex');
 }
 
-/** Of the link between the call controls of two partners. @returns 32 bytes */
+/**
+ * Derives the key for the link between the partners' call control processes.
+ * @returns 32 bytes.
+ */
 export function makeLinkKey(telephony: Shared): Buffer {
   return makeSharedKey(telephony, 'call link key');
 }
 
-/** Whoever reads live state can listen to calls: each process of the node says it. @returns 64 hexadecimal digits */
+/**
+ * Derives the Redis password that every process of the node presents. Read access to live state is enough to eavesdrop
+ * on calls.
+ * @returns 64 hexadecimal digits.
+ */
 export function makeLiveStatePassword(telephony: Shared): string {
   return makeSharedKey(telephony, 'live state password').toString('hex');
 }
 
-/** Of the link over which the partner copies live state (docs/adr/0021): the same one on both nodes. */
-export function makeLiveStateCertificate(telephony: Shared): LastingCertificate {
-  return makeLastingCertificate(makeSharedKey(telephony, 'live state link'), 'wardline live state');
+/** Derives the certificate for the Redis replication link (docs/adr/0021). It is identical on both nodes. */
+export function makeLiveStateCertificate(telephony: Shared): DerivedCertificate {
+  return deriveCertificate(makeSharedKey(telephony, 'live state link'), 'wardline live state');
 }
 
-/** Of which the certificate of the panel is made (panel-certificate.ts): 32 bytes. */
+/** Derives the 32-byte seed of the panel's certificate (panel-certificate.ts). */
 export function makePanelSeed(telephony: Shared): Buffer {
   return makeSharedKey(telephony, 'panel certificate');
 }
 
-/** Of which the code is made that makes the first account: whichever node serves the page knows it. @returns 64 hexadecimal digits */
+/**
+ * Derives the key for the one-time code that creates the first account, so that every node can verify the code.
+ * @returns 64 hexadecimal digits.
+ */
 export function makeFirstCodeKey(telephony: Shared): string {
   return makeSharedKey(telephony, 'first account').toString('hex');
 }
 
-/** By which either node resumes a phone's TLS session. @returns 48 characters: a name, and two keys of OpenSSL's */
+/**
+ * Derives the TLS ticket keys with which either node can resume a phone's session.
+ * @returns 48 characters: a key name and OpenSSL's two keys.
+ */
 export function makeTicketKeys(telephony: Shared): string {
   const parts = ['ticket name', 'ticket keys'].map((purpose) => makeSharedKey(telephony, purpose));
   return Buffer.concat(parts).subarray(0, 36).toString('base64');

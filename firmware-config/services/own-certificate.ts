@@ -1,19 +1,22 @@
-/** Certificates of a node's own making, until the hospital puts one of its authority in their place. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Self-signed node certificates, used until the hospital installs one from its own CA. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 import type { Command } from './service-spec.js';
 
 export interface OwnCertificate {
   readonly key: string;
   readonly certificate: string;
-  /** Who reads them. */
+  /** The user that reads the files. */
   readonly user: string;
 }
 
-/** Once; for every address of the node and for the service addresses, which may come here. */
+/**
+ * Returns commands that generate the certificate unless it exists. It covers the node's own addresses and the service
+ * addresses, which may move to this node.
+ */
 export function makeCertificate(
   site: Site,
-  node: NodeDocument,
+  node: NodeConfig,
   { key, certificate, user }: OwnCertificate,
 ): Command[] {
   const { id, address, serviceAddress } = getNode(site, node.nodeId);

@@ -1,26 +1,24 @@
 /**
- * Which processes a node runs, in the order in which they are started. Pure.
+ * Plans the processes that a node runs, in start order. Pure.
  *
- * | node | processes |
- * |---|---|
- * | full, with a partner | redis-own, redis-partner, rqlited, rtpengine, sip-engine, keepalived, node, admin |
- * | full, alone at its place | redis-own, rqlited, rtpengine, sip-engine, node, admin |
- * | witness | rqlited |
+ * - Full node with a partner: redis-own, redis-partner, rqlited, rtpengine, sip-engine, calls, keepalived, node, admin.
+ * - Full node without a partner: redis-own, rqlited, rtpengine, sip-engine, calls, node, admin.
+ * - Witness: rqlited.
  */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { rqlitedArguments } from '../render/rqlited-arguments.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
-import { refuseTwin } from './reject-duplicate-node.js';
+import { rejectDuplicateNode } from './reject-duplicate-node.js';
 import {
   ADMIN_USER,
   COMMON,
-  giveTo,
+  grantRead,
   NICENESS,
   ourCommand,
   OUT_OF_MEMORY,
@@ -30,7 +28,7 @@ import type { Command, DirectorySpec, ServiceSpec } from './service-spec.js';
 
 const NODE_USER = 'wardline-node';
 
-function planRedis(node: NodeDocument, which: 'own' | 'partner', hasPartner: boolean): ServiceSpec {
+function planRedis(node: NodeConfig, which: 'own' | 'partner', hasPartner: boolean): ServiceSpec {
   const directory = `${node.paths.run}/live-state/${which}`;
   const configuration = `${node.paths.config}/redis-${which}.conf`;
   return {
@@ -38,7 +36,7 @@ function planRedis(node: NodeDocument, which: 'own' | 'partner', hasPartner: boo
     name: `redis-${which}`,
     description: which === 'own' ? 'live state of this node' : "replica of the partner's live state",
     command: ['/usr/bin/redis-server', configuration],
-    prepare: giveTo('redis', configuration, ...(hasPartner ? [liveStateFiles(node).key] : [])),
+    prepare: grantRead('redis', configuration, ...(hasPartner ? [liveStateFiles(node).key] : [])),
     user: 'redis',
     group: 'redis',
     readiness: 'notify',
@@ -50,7 +48,7 @@ function planRedis(node: NodeDocument, which: 'own' | 'partner', hasPartner: boo
   };
 }
 
-function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
+function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
   const directory = `${node.paths.data}/rqlite`;
   return {
     ...COMMON,
@@ -62,9 +60,9 @@ function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
     needs: ['interfaces'],
     niceness: NICENESS.store,
     outOfMemoryScore: OUT_OF_MEMORY.store,
-    // It knows no notification; whoever needs it asks /readyz.
+    // rqlited does not support sd_notify; its clients poll /readyz.
     readiness: 'started',
-    // A clean stop hands the leadership over, which takes an election.
+    // A clean stop transfers leadership, which takes an election.
     stopTimeoutSeconds: 10,
     directories: [{ path: directory, mode: 0o700, owner: 'rqlite', group: 'rqlite' }],
     writablePaths: [directory],
@@ -72,12 +70,12 @@ function planRqlited(site: Site, node: NodeDocument): ServiceSpec {
 }
 
 /**
- * rtpengine builds and reads the record of a call out of thousands of small pieces. With the allocator that Debian's Redis brings
- * along that costs a fifth less (docs/adr/0046); where it is missing, the loader says so and goes on.
+ * rtpengine builds and parses each call record with thousands of small allocations. jemalloc, which Debian installs
+ * with Redis, makes that a fifth cheaper (docs/adr/0046). If the library is missing, the loader warns and continues.
  */
 export const RELAY_ENVIRONMENT = { LD_PRELOAD: 'libjemalloc.so.2', G_SLICE: 'always-malloc' } as const;
 
-function planRtpengine(node: NodeDocument, hasPartner: boolean): ServiceSpec {
+function planRtpengine(node: NodeConfig, hasPartner: boolean): ServiceSpec {
   const configuration = `${node.paths.config}/rtpengine.conf`;
   return {
     ...COMMON,
@@ -92,24 +90,27 @@ function planRtpengine(node: NodeDocument, hasPartner: boolean): ServiceSpec {
       '--config-file',
       configuration,
     ],
-    prepare: giveTo('rtpengine', configuration),
+    prepare: grantRead('rtpengine', configuration),
     user: 'rtpengine',
     group: 'rtpengine',
-    // Those of its threads that pass media on ask for their priority themselves (rtpengine.conf); the others answer call control.
+    // The media threads raise their own priority (rtpengine.conf); the other threads serve call control.
     capabilities: ['sys_nice'],
     realtimePriorityMax: REALTIME.rtpengine,
     niceness: NICENESS.relay,
     needs: ['interfaces'],
     outOfMemoryScore: OUT_OF_MEMORY.media,
     readiness: 'notify',
-    // Four descriptors a call, on both partners, and four more while it is recorded (docs/media-relay.md).
+    // Each call needs four descriptors on both partners, and four more while it is recorded (docs/media-relay.md).
     openFilesMax: 150_000,
     after: hasPartner ? ['redis-own', 'redis-partner'] : ['redis-own'],
   };
 }
 
-/** After SIGKILL the addresses stay on the interface and two nodes would answer ARP: removed before and after. */
-function dropServiceAddresses(site: Site, node: NodeDocument): Command[] {
+/**
+ * Removes the service addresses before keepalived starts and after it exits. After SIGKILL they would stay on the
+ * interface, and two nodes would answer ARP.
+ */
+function dropServiceAddresses(site: Site, node: NodeConfig): Command[] {
   const own = getNode(site, node.nodeId);
   const addresses = [own.serviceAddress, findPartner(site, node.nodeId)?.serviceAddress];
   return addresses.flatMap((address): Command[] =>
@@ -117,13 +118,19 @@ function dropServiceAddresses(site: Site, node: NodeDocument): Command[] {
   );
 }
 
-/** Root without the right to pass by file modes must be able to write here too, hence the group. */
-function vrrpFolder(node: NodeDocument): DirectorySpec {
+/**
+ * The group is root, because keepalived runs as root without the capability to bypass file modes and must write here
+ * too.
+ */
+function vrrpFolder(node: NodeConfig): DirectorySpec {
   return { path: vrrpFiles(node).folder, mode: 0o770, owner: NODE_USER, group: 'root' };
 }
 
-/** Whichever of the two starts first makes it; keepalived removes a FIFO that it has made itself. */
-function makeNotifyFifo(node: NodeDocument): Command[] {
+/**
+ * Creates the FIFO for whichever service starts first. It must already exist, because keepalived deletes a FIFO that it
+ * created itself.
+ */
+function makeNotifyFifo(node: NodeConfig): Command[] {
   const fifo = vrrpFiles(node).notifyFifo;
   return [
     ['sh', '-c', '[ -p "$1" ] || mkfifo "$1"', 'sh', fifo],
@@ -133,17 +140,18 @@ function makeNotifyFifo(node: NodeDocument): Command[] {
 }
 
 /**
- * A keepalived that was killed cannot say that it is master no more, and the node service would believe its last word.
- * Opened for reading as well, so that nothing waits when nobody reads.
+ * Writes STOP notifications on keepalived's behalf. A killed keepalived cannot report that it is no longer master, and
+ * the node service would trust its last state. The FIFO is opened read-write so that the command does not block without
+ * a reader.
  */
-function sayStopped(site: Site, node: NodeDocument): Command {
+function notifyStopped(site: Site, node: NodeConfig): Command {
   const homes = [node.nodeId, findPartner(site, node.nodeId)?.id ?? node.nodeId].toSorted();
   const lines = homes.map((home) => `INSTANCE "${vrrpInstance(home)}" STOP 0`);
   const script = 'fifo="$1"; shift; [ ! -p "$fifo" ] || for line; do echo "$line"; done 1<>"$fifo"';
   return ['sh', '-c', script, 'sh', vrrpFiles(node).notifyFifo, ...lines];
 }
 
-function planKeepalived(site: Site, node: NodeDocument): ServiceSpec {
+function planKeepalived(site: Site, node: NodeConfig): ServiceSpec {
   const files = vrrpFiles(node);
   return {
     ...COMMON,
@@ -162,28 +170,29 @@ function planKeepalived(site: Site, node: NodeDocument): ServiceSpec {
       files.childPid,
     ],
     prepare: [
-      // A pid file left by SIGKILL stops the next start ("daemon is already running", measured).
+      // A PID file left after SIGKILL blocks the next start ("daemon is already running", measured).
       ['rm', '-f', files.pid, files.childPid, files.lastStates],
       ...makeNotifyFifo(node),
       ...dropServiceAddresses(site, node),
-      refuseTwin(site, node),
+      rejectDuplicateNode(site, node),
     ],
-    cleanUp: [...dropServiceAddresses(site, node), ['rm', '-f', files.lastStates], sayStopped(site, node)],
+    cleanUp: [...dropServiceAddresses(site, node), ['rm', '-f', files.lastStates], notifyStopped(site, node)],
     user: 'root',
     group: 'root',
-    // Addresses; VRRP and ARP packets; its priority; staying in memory (keepalived.conf).
+    // Needed for addresses, VRRP and ARP packets, real-time priority and locked memory respectively (keepalived.conf).
     capabilities: ['net_admin', 'net_raw', 'sys_nice', 'ipc_lock'],
     realtimePriorityMax: REALTIME.keepalived,
     needs: ['interfaces', 'packets'],
     outOfMemoryScore: OUT_OF_MEMORY.keepalived,
-    // It tells readiness only to a parent that is systemd itself (measured); its states come through the FIFO anyway.
+    // keepalived reports readiness only if its parent is systemd itself (measured). Its states arrive through the FIFO
+    // anyway.
     readiness: 'started',
     directories: [vrrpFolder(node)],
     writablePaths: [files.folder],
   };
 }
 
-function planNodeService(node: NodeDocument, hasPartner: boolean): ServiceSpec {
+function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
   const { run } = node.paths;
   return {
     ...COMMON,
@@ -191,14 +200,14 @@ function planNodeService(node: NodeDocument, hasPartner: boolean): ServiceSpec {
     description: 'node service: ownership of the service addresses, health',
     command: ourCommand(node, 'node'),
     prepare: [
-      ...giveTo(NODE_USER, liveStateFiles(node).passwordOfNode),
+      ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
       ...(hasPartner ? makeNotifyFifo(node) : []),
     ],
     user: NODE_USER,
     group: NODE_USER,
-    // It sees by its socket whether call control is there.
+    // Needed to probe call control's admin socket.
     moreGroups: [ADMIN_USER],
-    // To put service addresses on the interface and to announce them.
+    // Needed to add service addresses to the interface and announce them.
     capabilities: ['net_admin', 'net_raw'],
     needs: ['nodejs', 'interfaces', 'packets', 'arping', 'otherProcesses', 'sharedFiles'],
     niceness: NICENESS.node,
@@ -207,7 +216,7 @@ function planNodeService(node: NodeDocument, hasPartner: boolean): ServiceSpec {
     watchdogSeconds: WATCHDOG_SECONDS,
     after: hasPartner ? ['redis-own', 'redis-partner'] : ['redis-own'],
     directories: [
-      // Its socket takes the folder's group: the panel orders moves of an address.
+      // The socket inherits the directory's group, so that the panel can request address moves.
       { path: `${run}/node`, mode: 0o2755, owner: NODE_USER, group: ADMIN_USER },
       { path: restartFolder(node), mode: 0o770, owner: NODE_USER, group: 'root' },
       ...(hasPartner ? [vrrpFolder(node)] : []),
@@ -216,8 +225,11 @@ function planNodeService(node: NodeDocument, hasPartner: boolean): ServiceSpec {
   };
 }
 
-/** At each start: the site's changes with its addresses, and the hospital's own goes first. */
-function placeCertificate(node: NodeDocument): Command[] {
+/**
+ * Installs the panel's certificate at every start, because the site certificate changes with the site's addresses. The
+ * hospital's own certificate takes precedence.
+ */
+function installCertificate(node: NodeConfig): Command[] {
   const { hospitalKey, hospitalCertificate, siteTlsKey, siteTlsCertificate, tlsKey, tlsCertificate } =
     panelFiles(node);
   const script = 'umask 077; [ -s "$6" ] && set -- "$1" "$2" "$5" "$6"; cp "$3" "$1" && cp "$4" "$2"';
@@ -228,34 +240,34 @@ function placeCertificate(node: NodeDocument): Command[] {
   ];
 }
 
-/** Rendered for root alone. */
-function placeFirstCodeKey(node: NodeDocument): Command {
+/** Copies the key for the panel's user, because the rendered file is readable only by root. */
+function installFirstCodeKey(node: NodeConfig): Command {
   const { siteFirstCodeKey, firstCodeKey } = panelFiles(node);
   return ['install', '-m', '0400', '-o', ADMIN_USER, '-g', ADMIN_USER, siteFirstCodeKey, firstCodeKey];
 }
 
-function planAdmin(site: Site, node: NodeDocument): ServiceSpec {
+function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
   const { folder, runFolder, recordings } = panelFiles(node);
   const folders = [folder, `${folder}/journal`, runFolder];
   return {
     ...COMMON,
     name: 'admin',
     description: 'panel of the node',
-    // What is done at night is done in the hospital's.
+    // Nightly jobs run in the hospital's time zone.
     environment: { TZ: site.timeZone },
     command: ourCommand(node, 'admin'),
-    prepare: [...placeCertificate(node), placeFirstCodeKey(node)],
+    prepare: [...installCertificate(node), installFirstCodeKey(node)],
     user: ADMIN_USER,
     group: ADMIN_USER,
     needs: ['nodejs', 'interfaces'],
     outOfMemoryScore: OUT_OF_MEMORY.panel,
     readiness: 'notify',
     watchdogSeconds: WATCHDOG_SECONDS,
-    // Last: it is looked at by people, and a start needs two seconds of a core.
+    // The panel starts last, because calls do not need it and its start takes two seconds of CPU.
     after: ['node'],
     directories: [
       ...folders.map((path) => ({ path, mode: 0o700, owner: ADMIN_USER, group: ADMIN_USER })),
-      // The relay plays them, and call control says which.
+      // World-readable, because rtpengine plays the recordings and call control selects them.
       { path: recordings, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
     ],
     writablePaths: [folder, runFolder, recordings],
@@ -263,7 +275,7 @@ function planAdmin(site: Site, node: NodeDocument): ServiceSpec {
 }
 
 /** @throws CONFIG_INVALID when the site has no such node */
-export function planServices(site: Site, node: NodeDocument): readonly ServiceSpec[] {
+export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
   if (getNode(site, node.nodeId).role === 'witness') return [planRqlited(site, node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return [

@@ -1,12 +1,12 @@
-/** The two processes that signal calls: the SIP engine, and the call control that is its application. Pure. */
+/** Plans the two signalling processes: the SIP engine and its application, call control. Pure. */
 import { findPartner, type Site } from '../derive/site-nodes.js';
-import type { NodeDocument } from '../schema/node.js';
+import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { sipEngineFiles } from '../paths/sip-engine-files.js';
 import {
   ADMIN_USER,
   COMMON,
-  giveTo,
+  grantRead,
   NICENESS,
   ourCommand,
   ourProgram,
@@ -19,7 +19,7 @@ import type { Command, ServiceSpec } from './service-spec.js';
 const ENGINE_USER = 'wardline-sip';
 const CALLS_USER = 'wardline-calls';
 
-/** Once a boot; a restart of the engine keeps it, so that call control finds its way back. */
+/** Generates the secret once per boot. It survives an engine restart, so that call control can reconnect. */
 function makeControlSecret(file: string): Command[] {
   const script =
     '[ -s "$1" ] || { umask 077 && head -c 32 /dev/urandom | base64 -w 0 > "$1.new" && mv "$1.new" "$1"; }';
@@ -30,12 +30,12 @@ function makeControlSecret(file: string): Command[] {
   ];
 }
 
-function liveStateOf(site: Site, node: NodeDocument): readonly string[] {
+function liveStateOf(site: Site, node: NodeConfig): readonly string[] {
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return hasPartner ? ['redis-own', 'redis-partner'] : ['redis-own'];
 }
 
-export function planSipEngine(site: Site, node: NodeDocument): ServiceSpec {
+export function planSipEngine(site: Site, node: NodeConfig): ServiceSpec {
   const files = sipEngineFiles(node);
   const { folder, dataFolder, tlsKey, tlsCertificate } = files;
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
@@ -46,21 +46,21 @@ export function planSipEngine(site: Site, node: NodeDocument): ServiceSpec {
     description: 'SIP with phones and trunks',
     command: [...ourProgram(node, 'sip-engine'), '--config', files.configuration],
     prepare: [
-      ...giveTo(ENGINE_USER, files.users, files.nonceKey, files.ticketKeys, files.proxyKey, ...liveState),
+      ...grantRead(ENGINE_USER, files.users, files.nonceKey, files.ticketKeys, files.proxyKey, ...liveState),
       ...makeControlSecret(files.controlSecret),
       ...makeCertificate(site, node, { key: tlsKey, certificate: tlsCertificate, user: ENGINE_USER }),
     ],
     user: ENGINE_USER,
     group: ENGINE_USER,
-    // Which service addresses it speaks for is what it sees on the interfaces.
+    // The engine reads the interfaces to learn which service addresses it serves.
     needs: ['nodejs', 'interfaces'],
     niceness: NICENESS.calls,
     outOfMemoryScore: OUT_OF_MEMORY.sipEngine,
     readiness: 'notify',
     watchdogSeconds: WATCHDOG_SECONDS,
-    // A connection for each phone that registers over TCP or TLS, and the engine's own limit is 10 000 of them.
+    // Each phone that registers over TCP or TLS needs a connection, and the engine allows up to 10 000.
     openFilesMax: 65_535,
-    // SIGTERM would wait for the end of every call; they go on in the next process, or at the partner.
+    // SIGTERM would wait for every call to end. Calls continue in the next process or on the partner instead.
     stopSignal: 'SIGINT',
     after: liveStateOf(site, node),
     directories: [
@@ -72,13 +72,13 @@ export function planSipEngine(site: Site, node: NodeDocument): ServiceSpec {
 }
 
 /**
- * A turn of this process can take seconds when more calls come than can be served, and a question to itself takes some
- * turns. Ended for that it would take its calls along, and start cold into the same flood. Emergencies do not wait for
- * the watchdog: after 2 s they go to the partner (continuity rule 19b).
+ * Under overload one event loop turn can take seconds, and the liveness check needs several turns. Killing the process
+ * for that would drop its calls and restart it cold into the same load. Emergency calls do not wait for the watchdog:
+ * after 2 s they go to the partner (continuity rule 19b).
  */
 const CALLS_WATCHDOG_SECONDS = 20;
 
-export function planCalls(site: Site, node: NodeDocument): ServiceSpec {
+export function planCalls(site: Site, node: NodeConfig): ServiceSpec {
   const { config, run, data } = node.paths;
   const [telephony, routing] = [`${config}/telephony.json`, `${config}/routing.json`];
   const [runFolder, dataFolder] = [`${run}/calls`, `${data}/calls`];
@@ -86,20 +86,20 @@ export function planCalls(site: Site, node: NodeDocument): ServiceSpec {
     ...COMMON,
     name: 'calls',
     description: 'call control: calls, queues, seats, emergencies',
-    // Departments open and close by it.
+    // Business hours use this time zone.
     environment: { TZ: site.timeZone },
     command: [...ourCommand(node, 'calls'), '--telephony', telephony, '--routing', routing],
-    prepare: giveTo(CALLS_USER, telephony),
+    prepare: grantRead(CALLS_USER, telephony),
     user: CALLS_USER,
     group: CALLS_USER,
-    // Which service addresses are here is what it sees on the interfaces.
+    // Call control reads the interfaces to learn which service addresses are on this node.
     needs: ['nodejs', 'interfaces'],
     niceness: NICENESS.calls,
     outOfMemoryScore: OUT_OF_MEMORY.calls,
     readiness: 'notify',
     watchdogSeconds: CALLS_WATCHDOG_SECONDS,
     after: ['sip-engine', 'rtpengine', ...liveStateOf(site, node)],
-    // The socket for orders of this machine, and the journal of what the store has not taken yet.
+    // For the admin socket, and for the journal of entries that are not in the store yet.
     directories: [
       { path: runFolder, mode: 0o2750, owner: CALLS_USER, group: ADMIN_USER },
       { path: dataFolder, mode: 0o750, owner: CALLS_USER, group: CALLS_USER },

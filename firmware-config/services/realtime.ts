@@ -1,5 +1,5 @@
 /**
- * Real-time priorities (SCHED_RR). keepalived stands above the media: two real-time hogs above it caused a false
- * takeover, eight normal ones none (continuity rule 8).
+ * Real-time priorities (SCHED_RR). keepalived ranks above the media: two real-time CPU hogs above it caused a false
+ * takeover, while eight normal ones caused none (continuity rule 8).
  */
 export const REALTIME = { keepalived: 60, rtpengine: 40 } as const;

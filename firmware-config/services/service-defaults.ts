@@ -1,10 +1,10 @@
-/** What the services of a node have in common. Pure. */
-import type { NodeDocument } from '../schema/node.js';
+/** Settings shared by the services of a node. Pure. */
+import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 /**
- * The order in which processes are given up when memory runs out: people can do without the panel for a while, calls
- * wait for no durable write, and nothing replaces the process that moves addresses in time.
+ * OOM scores. The panel is killed first because users can do without it briefly, and then the store because calls never
+ * wait for a durable write. keepalived is last, because nothing else can move addresses in time.
  */
 export const OUT_OF_MEMORY = {
   keepalived: -900,
@@ -18,14 +18,16 @@ export const OUT_OF_MEMORY = {
 };
 
 /**
- * The order in which processes get a busy core, behind those with a real-time priority (realtime.ts): first those that answer
- * short questions for which a call waits, and who moves addresses in time; then calls, then the store, and pages last.
- * Measured with 50 calls a second on two cores: rtpengine, which waits for Redis at each change of a call, answered in 50 to 150 ms
- * when both had to wait for a core like anybody else, and in 10 to 50 ms since.
+ * Nice values for processes without a real-time priority (realtime.ts). Processes that answer short requests for
+ * waiting calls, or that move addresses, come first; then call handling, the store and finally the panel. Measured at
+ * 50 calls a second on two cores: rtpengine, which waits for Redis on every call change, responded in 50 to 150 ms at
+ * default priority and in 10 to 50 ms with these values.
  */
 export const NICENESS = { relay: -15, liveState: -15, node: -15, calls: -10, store: -5 } as const;
 
-/** A crash is healed in place after 100 ms: cheaper than moving an address (measured: 180 ms of audio). */
+/**
+ * A crashed service restarts locally after 100 ms, which costs less than moving an address (measured: 180 ms of audio).
+ */
 export const COMMON = {
   prepare: [],
   cleanUp: [],
@@ -45,14 +47,19 @@ export const COMMON = {
   writablePaths: [],
 } as const satisfies Partial<ServiceSpec>;
 
-/** The panel, which may use the admin sockets of the others: their folders have its group (set-group-id). */
+/**
+ * The panel's user. It can use the other services' admin sockets, because their directories have its group (setgid).
+ */
 export const ADMIN_USER = 'wardline-admin';
 
-/** A process of ours that does not answer its own question for so long is restarted. */
+/** A Wardline process that fails its own liveness check for this long is restarted. */
 export const WATCHDOG_SECONDS = 10;
 
-/** Files are rendered for root alone; group and mode are put right by whoever starts what reads them. */
-export function giveTo(group: string, ...files: readonly string[]): Command[] {
+/**
+ * Returns commands that make files readable by a group. Files are rendered for root only, and access is granted when
+ * the service that reads them starts.
+ */
+export function grantRead(group: string, ...files: readonly string[]): Command[] {
   return [
     ['chown', `root:${group}`, ...files],
     ['chmod', '640', ...files],
@@ -60,24 +67,31 @@ export function giveTo(group: string, ...files: readonly string[]): Command[] {
 }
 
 /**
- * Room for what lives only as long as one message is served. From the 1 MiB that V8 begins with it is emptied dozens of times a
- * second, and what was not finished by then is carried on, at last into the heap that only a longer pause cleans.
+ * A larger young generation for objects that live only while one message is handled. At V8's initial 1 MiB it is
+ * collected dozens of times a second, and surviving objects are promoted to the old generation, which needs longer
+ * pauses.
  */
 const YOUNG_GENERATION = ['--min-semi-space-size=16', '--max-semi-space-size=16'];
 
-/** V8 compiles and collects in four more threads, which have the priority of the one that serves calls, and take its core. */
+/**
+ * By default V8 compiles and collects garbage in four more threads, which share the main thread's priority and compete
+ * for its core.
+ */
 const ONE_HELPER_THREAD = '--v8-pool-size=1';
 
-/** For Node, of a program that answers messages all the time. */
+/** Node flags for processes that handle messages continuously. */
 export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
 
-/** A program of ours, with everything it imports in one file (rolldown.config.mjs): it starts in half the time. */
-export function ourProgram(node: NodeDocument, name: 'admin' | 'calls' | 'node' | 'sip-engine'): Command {
+/**
+ * Returns the command for a Wardline program. Each is bundled into one file (rolldown.config.mjs), which halves its
+ * start time.
+ */
+export function ourProgram(node: NodeConfig, name: 'admin' | 'calls' | 'node' | 'sip-engine'): Command {
   return [node.paths.node, ...NODE_FLAGS, `${node.paths.wardline}/artefacts/programs/${name}.js`];
 }
 
-/** With the two documents that most of our processes are started with. */
-export function ourCommand(node: NodeDocument, name: Parameters<typeof ourProgram>[1]): Command {
+/** Like `ourProgram`, with the site and node configs that most processes need. */
+export function ourCommand(node: NodeConfig, name: Parameters<typeof ourProgram>[1]): Command {
   const { config } = node.paths;
   return [...ourProgram(node, name), '--site', `${config}/site.json`, '--node', `${config}/node.json`];
 }

@@ -1,6 +1,6 @@
 /**
- * One supervised process of a node, as data. The systemd unit of production and the supervisor of the site in a box
- * are both made from it, so that what is proven in the box is what runs in the rack.
+ * Describes one supervised process of a node. Both the production systemd unit and the lab supervisor are driven by it,
+ * so the lab tests what runs in production.
  */
 
 export interface DirectorySpec {
@@ -12,59 +12,60 @@ export interface DirectorySpec {
 }
 
 /**
- * What a process needs beyond what every process may do. Production loosens its sandbox by exactly this, with the
- * reason beside it (render/systemd-sandbox.ts); the box has no sandbox.
+ * What a process needs beyond the default sandbox. Production relaxes the sandbox by exactly this much and records the
+ * reason (render/systemd-sandbox.ts). The lab has no sandbox.
  *
- * | need | |
- * |---|---|
- * | nodejs | runs on Node: code made at run time, notification by a program of its own |
- * | interfaces | asks the kernel about network interfaces, or changes them |
- * | packets | sends link-layer or raw packets |
- * | arping | runs arping, which gives up every other right before it begins |
- * | otherProcesses | looks whether processes of other users run |
- * | sharedFiles | writes files that processes of other users read |
+ * - nodejs: runs on Node, which generates code at run time and notifies through a child process.
+ * - interfaces: queries or changes network interfaces.
+ * - packets: sends link-layer or raw packets.
+ * - arping: runs arping, which drops its other privileges at start.
+ * - otherProcesses: checks whether other users' processes are running.
+ * - sharedFiles: writes files that other users' processes read.
  */
 export type SandboxNeed = 'nodejs' | 'interfaces' | 'packets' | 'arping' | 'otherProcesses' | 'sharedFiles';
 
 export type Command = readonly [string, ...string[]];
 
 export interface ServiceSpec {
-  /** `rqlited`; its unit is wardline-rqlited.service. */
+  /** For example `rqlited`, whose unit is wardline-rqlited.service. */
   readonly name: string;
   readonly description: string;
   readonly command: Command;
-  /** Run as root before each start, one after the other (ExecStartPre=+). */
+  /** Commands run in order as root before each start (ExecStartPre=+). */
   readonly prepare: readonly Command[];
-  /** Run as root after each end, also after a crash (ExecStopPost=+). */
+  /** Commands run as root after each exit, including a crash (ExecStopPost=+). */
   readonly cleanUp: readonly Command[];
   readonly user: string;
   readonly group: string;
-  /** Further groups, whose sockets it uses. */
+  /** Supplementary groups, for access to their sockets. */
   readonly moreGroups: readonly string[];
-  /** In lower case without "CAP_": all that root keeps, or what another user gets (ambient). */
+  /**
+   * Capability names in lower case without "CAP_". Root keeps only these; another user gets them as ambient
+   * capabilities.
+   */
   readonly capabilities: readonly string[];
   readonly needs: readonly SandboxNeed[];
-  /** The highest real-time priority that it may ask for; without it, none. */
+  /** The highest real-time priority that the process may request. If absent, it may request none. */
   readonly realtimePriorityMax?: number;
-  /** Who goes first when every core is busy: -20 (first) to 19 (last); 0 is what every process has. */
+  /** Nice value, from -20 (highest priority) to 19 (lowest). The system default is 0. */
   readonly niceness: number;
-  /** Who is ended when the node runs out of memory: -1000 (never) to 1000 (first); 0 is what every process has. */
+  /** OOM score adjustment, from -1000 (never killed) to 1000 (killed first). The system default is 0. */
   readonly outOfMemoryScore: number;
   readonly environment: Readonly<Record<string, string>>;
-  /** `notify`: up after READY=1. `started`: up once the program runs. */
+  /** `notify`: ready after READY=1. `started`: ready as soon as the program runs. */
   readonly readiness: 'notify' | 'started';
   readonly watchdogSeconds?: number;
   readonly openFilesMax?: number;
   readonly restartDelayMs: number;
-  /** More unasked-for ends than this within the window, and it rests for as long as that is. */
+  /** After more unexpected exits than this within the window, restarts pause for the length of the window. */
   readonly restartsMax: number;
   readonly restartsWindowSeconds: number;
   readonly stopSignal: 'SIGTERM' | 'SIGINT';
   readonly stopTimeoutSeconds: number;
-  /** Names of services of the same node that are started before. */
+  /** Services on the same node that start before this one. */
   readonly after: readonly string[];
-  /** Made before each start. */
+  /** Created before each start. */
   readonly directories: readonly DirectorySpec[];
-  /** Folders the process may write to; everything else is read-only to it. */
+  /** Directories that the process may write to. Everything else is read-only. */
   readonly writablePaths: readonly string[];
 }

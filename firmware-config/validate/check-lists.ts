@@ -1,11 +1,12 @@
-/** Findings that documents have in common: what stands twice in a list, and what leads back to itself. Pure. */
+/** Checks shared by several configs: duplicates in a list, and reference cycles. Pure. */
 import type { Problem } from './problems.js';
 
 /**
- * @param list its path, such as `trunks`
- * @param values of the field, in the order of the list; an undefined one stands for itself
+ * Reports duplicate values of a field in a list.
+ * @param list Path of the list, such as `trunks`.
+ * @param values The field's values in list order. Undefined values are never duplicates.
  */
-export function checkTwice(
+export function checkDuplicates(
   list: string,
   field: string,
   values: readonly (string | undefined)[],
@@ -22,8 +23,11 @@ export function checkTwice(
   });
 }
 
-/** @param next where each one leads. @returns whether `start` leads back to itself */
-export function isOnCircle(start: string, next: ReadonlyMap<string, string | undefined>): boolean {
+/**
+ * Returns whether `start` is part of a cycle.
+ * @param next Maps each item to the item that it refers to.
+ */
+export function isInCycle(start: string, next: ReadonlyMap<string, string | undefined>): boolean {
   const seen = new Set<string>();
   let at = next.get(start);
   while (at !== undefined && at !== start && !seen.has(at)) {

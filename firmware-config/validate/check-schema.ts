@@ -1,4 +1,4 @@
-/** Compares a document with its schema; every difference comes with its path and its fix. */
+/** Validates a config against its schema, reporting each problem with its path and a fix. */
 import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import type { Problem } from './problems.js';
@@ -36,7 +36,7 @@ function fixFor(schema: TSchema, schemaPath: string): string {
   return typeof description === 'string' ? description : 'Correct it as docs/installation.md says.';
 }
 
-/** Number of single-character changes between two words (Levenshtein), for "did you mean". */
+/** Levenshtein distance between two words, for "did you mean" suggestions. */
 function distance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let i = 1; i <= from.length; i += 1) {
@@ -64,7 +64,7 @@ function listOf(params: object, name: string): string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** What the forms of a union find wrong, each for itself, becomes a finding about the field that has them. */
+/** Converts an error from one variant of a union into an error about the union field itself. */
 function toUnion(error: SchemaError): SchemaError {
   const [schemaPath = '', form] = error.schemaPath.split('/anyOf/');
   if (form === undefined) return error;
@@ -76,7 +76,7 @@ function toUnion(error: SchemaError): SchemaError {
   return { ...error, keyword: 'anyOf', schemaPath, instancePath };
 }
 
-/** The form whose `kind` was written is the one that was meant. */
+/** Reports the problems of the variant that `kind` selects, or a general problem if it selects none. */
 function unionProblems(schema: TSchema, document: unknown, error: SchemaError): Problem[] {
   const forms = at(schema, [...error.schemaPath.split('/').slice(1), 'anyOf']) as TSchema[];
   const value = at(document, error.instancePath.split('/').slice(1));
@@ -94,7 +94,7 @@ function toProblems(schema: TSchema, document: unknown, error: SchemaError): Pro
   const here = (key: string): string => fieldPath(`${error.instancePath}/${key}`);
   switch (error.keyword) {
     case 'boolean':
-      return []; // The same finding comes again as additionalProperties, with the key's name.
+      return []; // The same problem is also reported as additionalProperties, with the key's name.
     case 'additionalProperties':
       return listOf(error.params, 'additionalProperties').map((key) => ({
         path: here(key),
@@ -120,7 +120,10 @@ function toProblems(schema: TSchema, document: unknown, error: SchemaError): Pro
   }
 }
 
-/** Fills in defaults and checks against the schema. @returns the document, complete only when there are no problems */
+/**
+ * Fills in defaults and validates against the schema.
+ * @returns The config and its problems. The config is complete only if there are none.
+ */
 export function checkAgainstSchema(
   schema: TSchema,
   input: unknown,

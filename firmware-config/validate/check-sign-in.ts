@@ -1,4 +1,4 @@
-/** What no schema can say of the groups whose members sign in. Pure. */
+/** Checks on the sign-in groups that a schema cannot express. Pure. */
 import type { Problem } from './problems.js';
 import { findForbiddenCombination } from '../schema/roles.js';
 import type { SignIn, SignInGroup } from '../schema/sign-in.js';

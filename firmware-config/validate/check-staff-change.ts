@@ -1,11 +1,14 @@
-/** People as somebody has changed them, against everything that a telephony document has to be. Pure, and slow to load. */
+/** Validates a change to the staff config against all rules for the telephony config. Pure, but slow to load. */
 import { parseTelephony } from '../load/parse-telephony.js';
-import { peopleOf, withPeople, type People } from '../derive/staff.js';
-import { sealDocument } from '../load/sealed-config.js';
+import { peopleOf, withStaff, type People } from '../derive/staff.js';
+import { sealConfig } from '../load/sealed-config.js';
 import type { TelephonyContext } from './check-telephony.js';
 import type { Telephony } from '../schema/telephony.js';
 
-/** @returns text of the sealed document @throws CONFIG_INVALID with every problem */
-export function checkPeopleChange(people: People, telephony: Telephony, context: TelephonyContext): string {
-  return sealDocument('people', peopleOf(parseTelephony(withPeople(telephony, people), context)));
+/**
+ * @returns The text of the sealed config.
+ * @throws CONFIG_INVALID, listing every problem.
+ */
+export function checkStaffChange(people: People, telephony: Telephony, context: TelephonyContext): string {
+  return sealConfig('people', peopleOf(parseTelephony(withStaff(telephony, people), context)));
 }

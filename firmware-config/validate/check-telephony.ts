@@ -1,9 +1,8 @@
 /**
- * What no schema can say of a telephony document: names that stand twice, and whether it fits the routing and the site
- * that it is used with. Knows nothing of how documents are checked against a schema, because that costs half a second
- * of a core. Pure.
+ * Checks on the telephony config that a schema cannot express: duplicate names, and consistency with the routing and
+ * site configs. This file does not import the schema validator, which takes half a second of CPU to load. Pure.
  */
-import { checkTwice, isOnCircle } from './check-lists.js';
+import { checkDuplicates, isInCycle } from './check-lists.js';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
 import type { Problem } from './problems.js';
 import type { Routing } from '../schema/routing.js';
@@ -11,7 +10,7 @@ import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
 import { findPinHashProblem } from '../secrets/telephony-secrets.js';
 
-/** What a telephony document is checked against: both as they were parsed. */
+/** The parsed configs that a telephony config is checked against. */
 export interface TelephonyContext {
   readonly routing: Routing;
   readonly site: Site;
@@ -21,31 +20,41 @@ const at = (list: string, index: number, field: string): string => `${list}[${St
 
 const OWN_NAME = 'Give each its own.';
 
-function checkUnique({ seats, callTakers, trunks, queues, ...more }: Telephony): Problem[] {
-  const twice = <T>(list: string, field: keyof T & string, all: readonly T[], fix = OWN_NAME): Problem[] =>
-    checkTwice(
+function checkUnique({ seats, agents, trunks, queues, ...more }: Telephony): Problem[] {
+  const duplicates = <T>(
+    list: string,
+    field: keyof T & string,
+    all: readonly T[],
+    fix = OWN_NAME,
+  ): Problem[] =>
+    checkDuplicates(
       list,
       field,
       all.map((one) => one[field] as string | undefined),
       fix,
     );
   return [
-    ...twice('seats', 'id', seats),
-    ...twice('seats', 'extension', seats),
-    ...twice('seats', 'user', seats, 'Give each phone a user of its own: the user says which seat it is.'),
-    ...twice('callTakers', 'id', callTakers),
-    ...twice('callTakers', 'account', callTakers),
-    ...twice('queues', 'departmentId', queues, 'Remove one of the two.'),
-    ...twice('trunks', 'id', trunks),
-    ...twice('notReadyReasons', 'code', more.notReadyReasons),
-    ...twice('dispositions', 'code', more.dispositions),
+    ...duplicates('seats', 'id', seats),
+    ...duplicates('seats', 'extension', seats),
+    ...duplicates(
+      'seats',
+      'user',
+      seats,
+      'Give each phone a user of its own: the user says which seat it is.',
+    ),
+    ...duplicates('agents', 'id', agents),
+    ...duplicates('agents', 'account', agents),
+    ...duplicates('queues', 'departmentId', queues, 'Remove one of the two.'),
+    ...duplicates('trunks', 'id', trunks),
+    ...duplicates('notReadyReasons', 'code', more.notReadyReasons),
+    ...duplicates('dispositions', 'code', more.dispositions),
   ];
 }
 
-/** Two codes that are the same: the second would never be understood. */
+/** Reports duplicate feature codes, since the second could never be dialled. */
 function checkFeatureCodes({ featureCodes }: Telephony): Problem[] {
   const known = new Map<string, string>();
-  // In the order of the defaults, so that which of two is named does not depend on the input's order.
+  // Iterate in the order of the defaults, so that the reported duplicate does not depend on the input order.
   const kinds = Object.keys(TELEPHONY_DEFAULTS.featureCodes) as (keyof Telephony['featureCodes'])[];
   return kinds.flatMap((kind) => {
     const code = featureCodes[kind];
@@ -62,12 +71,12 @@ interface Reference {
   readonly id: string | undefined;
 }
 
-/** Each place where a department is named. */
+/** Yields every reference to a department. */
 function* departmentReferences(telephony: Telephony): Generator<Reference> {
-  for (const list of ['seats', 'callTakers'] as const) {
+  for (const list of ['seats', 'agents'] as const) {
     for (const [index, { departments }] of telephony[list].entries()) {
-      for (const [place, id] of departments.entries())
-        yield { path: at(list, index, `departments[${String(place)}]`), id };
+      for (const [position, id] of departments.entries())
+        yield { path: at(list, index, `departments[${String(position)}]`), id };
     }
   }
   for (const [index, queue] of telephony.queues.entries()) {
@@ -76,15 +85,15 @@ function* departmentReferences(telephony: Telephony): Generator<Reference> {
   }
 }
 
-/** Each place where a trunk is named, in the routing document as well. */
+/** Yields every reference to a trunk, including those in the routing config. */
 function* trunkReferences({ trunks, emergencyOutside }: Telephony, routing: Routing): Generator<Reference> {
   for (const [index, { backupFor }] of trunks.entries())
     yield { path: at('trunks', index, 'backupFor'), id: backupFor };
   for (const [index, id] of emergencyOutside.trunkIds.entries())
     yield { path: `emergencyOutside.trunkIds[${String(index)}]`, id };
   for (const [index, { trunkIds }] of routing.outbound.entries()) {
-    for (const [place, id] of trunkIds.entries())
-      yield { path: `routing.${at('outbound', index, `trunkIds[${String(place)}]`)}`, id };
+    for (const [position, id] of trunkIds.entries())
+      yield { path: `routing.${at('outbound', index, `trunkIds[${String(position)}]`)}`, id };
   }
 }
 
@@ -121,13 +130,13 @@ function checkReferences(telephony: Telephony, { routing, site }: TelephonyConte
   ];
 }
 
-/** What leads back to itself leaves a caller nowhere. */
-function checkCircles({ queues, trunks }: Telephony): Problem[] {
+/** Reports overflow and backup cycles, which would leave a caller without a destination. */
+function checkCycles({ queues, trunks }: Telephony): Problem[] {
   const overflows = new Map(queues.map(({ departmentId, overflowTo }) => [departmentId, overflowTo]));
   const backups = new Map(trunks.map(({ id, backupFor }) => [id, backupFor]));
   const circular = (list: string, field: string, ids: readonly string[], next: typeof overflows): Problem[] =>
     ids.flatMap((id, index) => {
-      if (!isOnCircle(id, next)) return [];
+      if (!isInCycle(id, next)) return [];
       const problem = 'leads back to where it begins';
       return [{ path: at(list, index, field), problem, fix: `Let one on the way have no "${field}".` }];
     });
@@ -139,7 +148,7 @@ function checkCircles({ queues, trunks }: Telephony): Problem[] {
 
 const HASH_OF = { 'SHA-256': 'sha256', MD5: 'md5' } as const;
 
-/** A phone that is offered nothing for which there is a hash never registers. */
+/** Reports seats without a hash for any offered digest algorithm, since their phones could never register. */
 function checkHashes({ seats, digestAlgorithms }: Telephony): Problem[] {
   const needed = digestAlgorithms.map((algorithm) => HASH_OF[algorithm]);
   return seats.flatMap(({ ha1 }, index) => {
@@ -150,7 +159,10 @@ function checkHashes({ seats, digestAlgorithms }: Telephony): Problem[] {
   });
 }
 
-/** A phone whose number means something else can be called by nobody, or keeps callers from an emergency number. */
+/**
+ * Reports extensions that are too long or clash with a routing rule. Such a phone is unreachable, or shadows an
+ * emergency number.
+ */
 function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing): Problem[] {
   const { shortDigitsMax } = numberPlan;
   const dialled = new Map(numbers.map(({ number, id }) => [number, id]));
@@ -175,7 +187,7 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
   });
 }
 
-/** An emergency that no seat may take would always end on the outside line. */
+/** Reports emergency numbers that no seat may answer, since those calls would always go to the external line. */
 function checkEmergencies({ seats }: Telephony, { numbers }: Routing): Problem[] {
   return numbers.flatMap(({ id, departmentId, isEmergency }) => {
     const isTaken = seats.some(
@@ -203,15 +215,15 @@ function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
   );
 }
 
-function checkPinHashes({ callTakers }: Telephony): Problem[] {
-  return callTakers.flatMap(({ pinHash }, index) => {
+function checkPinHashes({ agents }: Telephony): Problem[] {
+  return agents.flatMap(({ pinHash }, index) => {
     const problem = findPinHashProblem(pinHash);
     const fix = 'Make it again with N 16384, r 8, p 1.';
-    return problem === undefined ? [] : [{ path: at('callTakers', index, 'pinHash'), problem, fix }];
+    return problem === undefined ? [] : [{ path: at('agents', index, 'pinHash'), problem, fix }];
   });
 }
 
-/** Pairs of times of which the second must be the longer one, or it never comes to what it says. */
+/** Checks pairs of timeouts in which one must not be shorter than the other, or the other would never take effect. */
 function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
   const notBelow = (path: string, value: number | undefined, name: string, least: number): Problem[] =>
     value === undefined || value >= least
@@ -232,13 +244,16 @@ function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
   ];
 }
 
-/** @param telephony as the schema wants it, complete. @returns everything wrong, empty when all is well */
+/**
+ * @param telephony A complete config that has passed schema validation.
+ * @returns All problems, or an empty list if the config is valid.
+ */
 export function checkTelephony(telephony: Telephony, context: TelephonyContext): readonly Problem[] {
   return [
     ...checkUnique(telephony),
     ...checkFeatureCodes(telephony),
     ...checkReferences(telephony, context),
-    ...checkCircles(telephony),
+    ...checkCycles(telephony),
     ...checkExtensions(telephony, context.routing),
     ...checkEmergencies(telephony, context.routing),
     ...telephony.trunks.flatMap(checkTrunk),

@@ -1,38 +1,42 @@
 /**
- * Routing, people and settings as a set: each was checked against the others of its time, and they have changed since, one
- * after the other. None of them need fit what a node was set up with. Pure, and slow to load.
+ * Validates the routing, staff and settings configs as a set. Each was validated against the others when it was saved,
+ * but they have since changed one by one, and none of them has to match the node's installed config. Pure, but slow to
+ * load.
  */
 import { checkAgainstSchema } from './check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
-import { peopleOf, withPeople, type People } from '../derive/staff.js';
-import { invalidDocument } from './problems.js';
+import { peopleOf, withStaff, type People } from '../derive/staff.js';
+import { invalidConfig } from './problems.js';
 import { SettingsSchema, type Settings } from '../schema/settings.js';
 import type { Telephony } from '../schema/telephony.js';
-import { sealDocument } from '../load/sealed-config.js';
-import { withoutLostQueues, withSettings } from '../derive/settings.js';
+import { sealConfig } from '../load/sealed-config.js';
+import { withoutOrphanedQueues, withSettings } from '../derive/settings.js';
 import type { Site } from '../derive/site-nodes.js';
 
-export interface ChangedDocuments<T = unknown> {
+export interface ChangedConfigs<T = unknown> {
   readonly routing: T;
   readonly people: T;
   readonly settings: T;
 }
 
-/** @returns texts of the sealed documents @throws CONFIG_INVALID with every problem of the first one that is wrong */
+/**
+ * @returns The texts of the sealed configs.
+ * @throws CONFIG_INVALID, listing every problem of the first invalid config.
+ */
 export function checkTogether(
-  { routing: input, people, settings }: ChangedDocuments,
+  { routing: input, people, settings }: ChangedConfigs,
   given: Telephony,
   site: Site,
-): ChangedDocuments<string> {
+): ChangedConfigs<string> {
   const routing = parseRouting(input);
   const { document, problems } = checkAgainstSchema(SettingsSchema, settings);
-  if (problems.length > 0) throw invalidDocument('settings', problems);
-  const served = withSettings(withPeople(given, people as People), document as Settings);
-  const telephony = parseTelephony(withoutLostQueues(served, routing), { routing, site });
+  if (problems.length > 0) throw invalidConfig('settings', problems);
+  const served = withSettings(withStaff(given, people as People), document as Settings);
+  const telephony = parseTelephony(withoutOrphanedQueues(served, routing), { routing, site });
   return {
-    routing: sealDocument('routing', routing),
-    people: sealDocument('people', peopleOf(telephony)),
-    settings: sealDocument('settings', document as Settings),
+    routing: sealConfig('routing', routing),
+    people: sealConfig('people', peopleOf(telephony)),
+    settings: sealConfig('settings', document as Settings),
   };
 }

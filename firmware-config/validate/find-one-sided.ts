@@ -1,22 +1,22 @@
 /**
- * Departments that are served by one node alone. When the two do not reach each other, each offers the seats that it dispatches
- * (continuity rule 16), and callers at the other node wait for nobody. Pure.
+ * Finds departments that only one node serves. When the partners are partitioned, each offers calls only to the seats
+ * that it dispatches (continuity rule 16), so callers on the other node would never be answered. Pure.
  */
-import { homeOfSeat } from '../derive/dispatch-settings.js';
+import { dispatchNodeOfSeat } from '../derive/dispatch-settings.js';
 import type { TelephonySeat } from '../schema/telephony.js';
 
 export interface OneSided {
   readonly departmentId: string;
-  /** That dispatches all of them. */
+  /** The node that dispatches all of these seats. */
   readonly node: string;
-  /** Those that take emergencies are meant: of the others the other node has some. */
+  /** Only the seats that take emergencies are affected; the other node has some of the remaining seats. */
   readonly isOfEmergencies: boolean;
-  /** The last of these seats in the telephony document. */
+  /** Index of the last of these seats in the telephony config. */
   readonly seatIndex: number;
 }
 
-/** What of the two documents says who serves whom. */
-export interface ServingDocuments {
+/** The parts of the two configs that determine which seats serve which department. */
+export interface ServingConfigs {
   readonly telephony: { readonly seats: readonly TelephonySeat[] };
   readonly routing: {
     readonly departments: readonly { readonly id: string }[];
@@ -31,24 +31,24 @@ interface PlacedSeat {
   readonly takesEmergencies: boolean;
 }
 
-/** One seat alone can only be at one of the two. */
+/** Finds the node that has all the seats. A single seat is not reported, since it can only be on one node. */
 function findSide(seats: readonly PlacedSeat[]): Pick<OneSided, 'node' | 'seatIndex'> | undefined {
   const last = seats.at(-1);
   const isOneSided = seats.length > 1 && seats.every(({ node }) => node === last?.node);
   return isOneSided ? last : undefined;
 }
 
-/** @param nodes of the pair, in order */
+/** @param nodes The node IDs of the pair, sorted. */
 export function findOneSided(
   nodes: readonly string[],
-  { telephony, routing }: ServingDocuments,
+  { telephony, routing }: ServingConfigs,
 ): readonly OneSided[] {
   if (nodes.length < 2) return [];
   const seats = telephony.seats.map((seat, seatIndex) => ({
     seatIndex,
     departments: seat.departments,
     takesEmergencies: seat.takesEmergencies,
-    node: homeOfSeat(seat, nodes),
+    node: dispatchNodeOfSeat(seat, nodes),
   }));
   const urgent = new Set(
     routing.numbers.flatMap(({ isEmergency, departmentId }) => (isEmergency ? [departmentId] : [])),

@@ -1,24 +1,24 @@
-/** What is wrong with a document, and how each problem is put right. */
+/** Config validation problems and their fixes. */
 import type { OperatingError } from '../../cluster/base/errors.js';
 import { configErrors } from '../errors.js';
 
 export interface Problem {
-  /** Path of the field, as one would write it: `nodes[1].serviceAddress`; empty for the whole document. */
+  /** Path of the field, such as `nodes[1].serviceAddress`. Empty for the whole config. */
   readonly path: string;
   readonly problem: string;
   /** What to write instead. */
   readonly fix: string;
 }
 
-/** One line: where, what, and what to do. */
+/** Formats a problem as one line with its path, description and fix. */
 export function describeProblem({ path, problem, fix }: Problem): string {
   return `${path === '' ? '(the document)' : path}: ${problem}. ${fix}`;
 }
 
-/** The documents that a node is told by. */
-export type DocumentKind = 'site' | 'node' | 'routing' | 'telephony' | 'people' | 'settings';
+/** The kinds of config that a node uses. */
+export type ConfigKind = 'site' | 'node' | 'routing' | 'telephony' | 'people' | 'settings';
 
-export function invalidDocument(document: DocumentKind, problems: readonly Problem[]): OperatingError {
+export function invalidConfig(document: ConfigKind, problems: readonly Problem[]): OperatingError {
   const list = problems.map((problem) => `  ${describeProblem(problem)}`).join('\n');
   return configErrors.CONFIG_INVALID({ document, count: problems.length, list, problems });
 }

@@ -1,8 +1,8 @@
 /**
- * Attaches a box to a network interface of the host, so that real phones reach its service addresses (docs/adr/0005).
+ * Attaches a lab site to a host network interface, so that real phones can reach its service addresses (docs/adr/0005).
  *
- * Everything is done inside the hub's namespace; the host lends one macvlan, which disappears with it. Nothing but the
- * service addresses can be reached from there, and nothing but they can reach out.
+ * All configuration is inside the hub namespace. The host only provides a macvlan, which disappears with the namespace.
+ * Only traffic to and from the service addresses is forwarded.
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import { overlap, parseSubnet } from '../../firmware-config/derive/ipv4.js';
@@ -14,25 +14,28 @@ import type { IpBatch } from './network-commands.js';
 import { inNamespace, run } from './shell.js';
 
 export interface AttachOptions {
-  /** Of the host. */
+  /** Name of the host interface. */
   readonly interface: string;
-  /** An address on that LAN in CIDR notation, for phones that keep their own addresses and have a route. */
+  /**
+   * An address on that LAN in CIDR notation. Phones that keep their own addresses use it as their route to the lab
+   * site.
+   */
   readonly address?: string;
 }
 
 export interface AttachPlan {
   readonly batches: readonly IpBatch[];
-  /** Kernel settings of the hub's namespace. */
+  /** sysctl settings for the hub namespace. */
   readonly sysctl: readonly string[];
-  /** Input for nft in the hub's namespace. */
+  /** nft ruleset for the hub namespace. */
   readonly filter: string;
-  /** What is done and what a phone needs, for people. */
+  /** Lines for the user that describe the changes and the required phone settings. */
   readonly sentences: readonly string[];
 }
 
 /** Name of the macvlan inside the hub. */
 const PORT = 'att0';
-/** Real phones share the site's LAN with the simulated ones (.100-.115): .128-.191. */
+/** Real phones use .128-.191 of the site LAN; the simulated phones use .100-.115. */
 const PHONES = { firstHost: 128, prefixLength: 26, lastHost: 191 } as const;
 
 function renderFilter(serviceAddresses: readonly string[]): string {
@@ -53,7 +56,12 @@ function renderFilter(serviceAddresses: readonly string[]): string {
   ].join('\n');
 }
 
-function phoneSentences(plan: BoxPlan, site: Site, options: AttachOptions, own: readonly string[]): string[] {
+function phoneInstructions(
+  plan: BoxPlan,
+  site: Site,
+  options: AttachOptions,
+  own: readonly string[],
+): string[] {
   const net = plan.hub.subnet.split('.').slice(0, 3).join('.');
   const range = `${net}.${String(PHONES.firstHost)} to ${net}.${String(PHONES.lastHost)}`;
   const [registrar = ''] = own;
@@ -69,7 +77,7 @@ function phoneSentences(plan: BoxPlan, site: Site, options: AttachOptions, own: 
   ];
 }
 
-/** Pure. */
+/** Plans the ip commands, sysctl settings and packet filter that attach a lab site to a host interface. Pure. */
 export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): AttachPlan {
   const addressesOf = (isOwnLan: boolean): string[] =>
     site.nodes.flatMap(({ place, serviceAddress }) =>
@@ -82,7 +90,7 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
   const at = options.address === undefined ? [] : [`address add ${options.address} dev ${PORT}`];
   return {
     batches: [
-      // Made inside the hub: no name of it ever appears on the host.
+      // Created directly in the hub namespace, so the interface name never appears on the host.
       {
         lines: [
           `link add link ${options.interface} name ${PORT} netns ${namespace} type macvlan mode bridge`,
@@ -99,11 +107,11 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
       },
     ],
     sysctl: [
-      // The LAN outside must not configure the hub.
+      // The external LAN must not autoconfigure the hub.
       `net.ipv6.conf.${PORT}.disable_ipv6=1`,
-      // Nodes ask for real phones on their own LAN; the hub answers for what it routes elsewhere.
+      // Nodes send ARP requests for real phones on the site LAN; the hub answers for the addresses that it routes.
       `net.ipv4.conf.${BRIDGE}.proxy_arp=1`,
-      // The kernel answers for others after up to 0.8 s, and a call would wait for it.
+      // By default the kernel delays proxy ARP replies by up to 0.8 s, which would delay calls.
       `net.ipv4.neigh.${BRIDGE}.proxy_delay=0`,
       `net.ipv4.neigh.${PORT}.proxy_delay=0`,
     ],
@@ -111,7 +119,7 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
     sentences: [
       `a macvlan on ${options.interface} in the box's hub; nothing else of this host is changed`,
       `it answers ARP for ${own.join(' and ')} and lets nothing but the service addresses through`,
-      ...phoneSentences(plan, site, options, own),
+      ...phoneInstructions(plan, site, options, own),
     ],
   };
 }
@@ -125,7 +133,10 @@ function badArgument(argument: string, problem: string, fix: string): Error {
   return opsErrors.LAB_BAD_ARGUMENT({ argument, problem, fix });
 }
 
-/** @throws LAB_BAD_ARGUMENT when the interface or the address will not do */
+/**
+ * Validates the attach options against the host's interfaces and the lab subnets.
+ * @throws LAB_BAD_ARGUMENT if the interface is missing or down, or the address overlaps a lab subnet.
+ */
 export async function checkAttach(options: AttachOptions, plan: BoxPlan, clock: Clock): Promise<void> {
   const links = JSON.parse(await run(['ip', '-json', 'link', 'show'], { clock })) as readonly LinkEntry[];
   const usable = links.filter(({ flags }) => !flags.includes('LOOPBACK'));
@@ -147,7 +158,7 @@ export async function checkAttach(options: AttachOptions, plan: BoxPlan, clock: 
   }
 }
 
-/** The network of the box must be open. */
+/** Applies an attach plan. The lab network must already be open. */
 export async function applyAttach(attach: AttachPlan, plan: BoxPlan, clock: Clock): Promise<void> {
   const { namespace } = plan.hub;
   const [create, ...others] = attach.batches;
@@ -157,7 +168,7 @@ export async function applyAttach(attach: AttachPlan, plan: BoxPlan, clock: Cloc
   for (const batch of others) await applyBatch(batch, clock);
 }
 
-/** At once, where the kernel would take its time after the end of the namespace. Idempotent. */
+/** Deletes the macvlan immediately; the kernel would only remove it some time after the namespace. Idempotent. */
 export async function undoAttach(plan: BoxPlan, clock: Clock): Promise<void> {
   await run(['ip', '-n', plan.hub.namespace, 'link', 'delete', PORT], { clock }).catch(() => undefined);
 }

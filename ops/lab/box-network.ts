@@ -1,6 +1,6 @@
 /**
- * Builds and takes down the network of a box. Touches the host only through namespaces whose names carry the box id;
- * never a host interface, route, firewall rule or sysctl.
+ * Creates and removes the network of a lab site. On the host it creates only namespaces whose names contain the box ID;
+ * it never changes a host interface, route, firewall rule or sysctl.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,7 +17,7 @@ import {
   type Cut,
   type IpBatch,
 } from './network-commands.js';
-import { asEquipment, diesWithParent, inNamespace, run } from './shell.js';
+import { withHighPriority, diesWithParent, inNamespace, run } from './shell.js';
 import { DEFAULT_IMPAIRMENT, type Impairment } from './wan/impairment.js';
 import { ShuttleLink } from './wan/shuttle-link.js';
 
@@ -25,9 +25,9 @@ export interface BoxNetworkOptions {
   readonly plan: BoxPlan;
   readonly clock: Clock;
   readonly nodeProgram: string;
-  /** Compiled shuttle-main.js. */
+  /** Path of the compiled shuttle-main.js. */
   readonly shuttleProgram: string;
-  /** Called with one sentence when something of the network fails by itself. */
+  /** Receives a one-line message when a network helper process fails unexpectedly. */
   readonly say: (sentence: string) => void;
   /** Seeds the WAN's jitter and loss. */
   readonly seed: string;
@@ -42,53 +42,59 @@ export class BoxNetwork {
     this.#options = options;
   }
 
-  /** @throws COMMAND_FAILED; call `close` then too, it removes what exists */
+  /**
+   * Creates the namespaces, LANs and WAN links.
+   * @throws COMMAND_FAILED. Call `close` in that case too, to remove what was created.
+   */
   async open(): Promise<void> {
     const { plan } = this.#options;
     for (const namespace of namespacesOf(plan)) await this.#apply(createNamespace(namespace));
     for (const place of [plan.hub, ...plan.farPlaces]) {
       await this.#apply(createLan(place));
-      // Inside the hub's namespace; the host's own setting is another one.
+      // Set inside the hub namespace; the host's setting is unaffected.
       await this.#in(place.namespace, ['sysctl', '-qw', 'net.ipv4.ip_forward=1']);
     }
     for (const space of plan.spaces) for (const batch of plugIn(plan, space)) await this.#apply(batch);
     for (const wan of plan.wans) await this.#openWan(wan);
   }
 
-  /** Replaces all cuts, in one transaction. */
+  /** Replaces all partition rules in one transaction. */
   async cut(cuts: readonly Cut[]): Promise<void> {
     const { plan, clock } = this.#options;
     const input = renderCuts(plan, cuts);
     await run(inNamespace(plan.hub.namespace, ['nft', '-f', '-']), { clock, input });
   }
 
-  /** What the WAN to a place does to packets now. */
+  /** Returns the current impairment of the WAN link to a location. */
   impairmentOf(place: string): Impairment {
     return this.#links.get(place)?.impairment ?? DEFAULT_IMPAIRMENT;
   }
 
-  /** Changes the WAN to a place, at once and for packets to come. @throws LAB_FAULT_FAILED */
+  /**
+   * Changes the impairment of the WAN link to a location. It applies immediately to subsequent packets.
+   * @throws LAB_FAULT_FAILED
+   */
   async impair(place: string, change: Partial<Impairment>): Promise<Impairment> {
     const link = this.#links.get(place);
     if (link === undefined) throw new RangeError(`no WAN to "${place}"`);
     return link.change(change);
   }
 
-  /** The link of a node or client, as a cable that is pulled or put back. */
+  /** Sets the link of a node or client up or down, like plugging in or pulling its cable. */
   async setPort(spaceId: string, state: 'up' | 'down'): Promise<void> {
     const { plan } = this.#options;
     await this.#apply(setPort(plan, getSpace(plan, spaceId), state));
   }
 
-  /** Deletes a space's namespace with everything in it. */
+  /** Deletes the namespace of a node or client with everything in it. */
   async unplug(spaceId: string): Promise<void> {
     const { plan, clock } = this.#options;
-    // First, because the kernel deletes a namespace's links some time after the namespace.
+    // Remove the port first, because the kernel deletes a namespace's links only some time after the namespace.
     await this.#apply(removePort(plan, getSpace(plan, spaceId)));
     await run(['ip', 'netns', 'delete', getSpace(plan, spaceId).namespace], { clock });
   }
 
-  /** Makes a space's namespace anew, as a reboot would, and plugs it in. */
+  /** Recreates the namespace of a node or client, as after a reboot, and connects it to its LAN. */
   async plug(spaceId: string): Promise<void> {
     const { plan } = this.#options;
     const space = getSpace(plan, spaceId);
@@ -96,7 +102,7 @@ export class BoxNetwork {
     for (const batch of plugIn(plan, space)) await this.#apply(batch);
   }
 
-  /** Removes everything; idempotent. */
+  /** Stops the helper processes and removes all namespaces. Idempotent. */
   async close(): Promise<void> {
     const children = this.#children;
     this.#children = [];
@@ -134,7 +140,7 @@ export class BoxNetwork {
 
   #spawn(command: readonly string[]): ChildProcess {
     const [program, ...args] = diesWithParent(
-      inNamespace(this.#options.plan.hub.namespace, asEquipment(command)),
+      inNamespace(this.#options.plan.hub.namespace, withHighPriority(command)),
     );
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'ignore'], detached: true });
     this.#children.push(child);
@@ -176,13 +182,18 @@ export class BoxNetwork {
   }
 }
 
-/** Runs a batch of iproute2 in its namespace; without one, on the host. @throws COMMAND_FAILED */
+/**
+ * Runs an iproute2 batch in its namespace, or on the host if it has none.
+ * @throws COMMAND_FAILED
+ */
 export async function applyBatch({ namespace, lines }: IpBatch, clock: Clock): Promise<void> {
   const scope = namespace === undefined ? [] : ['-n', namespace];
   await run(['ip', ...scope, '-batch', '-'], { clock, input: `${lines.join('\n')}\n` });
 }
 
-/** Deletes every namespace of a box, whoever made it; links and bridges in them go with them. */
+/**
+ * Deletes all namespaces of a lab site, including their links and bridges, regardless of which process created them.
+ */
 export async function removeNamespaces(boxId: string, clock: Clock): Promise<void> {
   const listed = await run(['ip', 'netns', 'list'], { clock });
   const names = listed.split('\n').map((line) => line.split(' ')[0] ?? '');

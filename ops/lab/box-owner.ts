@@ -1,6 +1,6 @@
 /**
- * Whose box it is: the process that started it, written in the box's state folder before anything else of the box
- * exists. A box whose owner lives is never touched by another process.
+ * Records the owner of a lab site: the process that started it. The owner is written to the state folder before
+ * anything else is created. Other processes never touch a lab site whose owner is running.
  */
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { opsErrors } from '../errors.js';
@@ -8,18 +8,18 @@ import { CLAIM_PREFIX, STATE_ROOT, stateFolderOf } from './state-folder.js';
 
 export interface BoxOwner {
   readonly pid: number;
-  /** proc(5), /proc/pid/stat field 22, in ticks since boot: a pid alone is given again to another process. */
+  /** Process start time in ticks since boot (proc(5), /proc/pid/stat field 22). Needed because PIDs are reused. */
   readonly startTicks: string;
-  /** Host interface that the box is attached to. */
+  /** Host interface that the lab site is attached to. */
   readonly attach?: string;
 }
 
 const ownerFile = (folder: string): string => `${folder}/owner.json`;
 
-/** @returns undefined when there is no such process, or a dead one that nobody has waited for */
+/** Returns the start time of a process, or undefined if it does not exist or is a zombie. */
 async function findStartTicks(pid: number): Promise<string | undefined> {
   const stat = await readFile(`/proc/${String(pid)}/stat`, 'utf8').catch(() => '');
-  // The name in parentheses may hold spaces, so count from its end: state is field 3.
+  // The command name in parentheses may contain spaces, so count from its end: the state is field 3.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const [state = 'X'] = fields;
   return 'ZX'.includes(state) ? undefined : fields[19];
@@ -29,12 +29,12 @@ export async function isAlive(owner: BoxOwner): Promise<boolean> {
   return (await findStartTicks(owner.pid)) === owner.startTicks;
 }
 
-/** @returns undefined when nobody has ever owned this folder */
+/** Returns the owner recorded in a state folder, or undefined if there is no valid record. */
 export async function readOwner(folder: string): Promise<BoxOwner | undefined> {
   try {
     const record = JSON.parse(await readFile(ownerFile(folder), 'utf8')) as Partial<BoxOwner>;
     const { pid, startTicks, attach } = record;
-    // Of another release, perhaps: then the owner is not known, which is not the same as dead.
+    // The record may be from another release. The owner is then unknown, which is not the same as dead.
     if (typeof pid !== 'number' || typeof startTicks !== 'string') return undefined;
     return { pid, startTicks, ...(attach === undefined ? {} : { attach }) };
   } catch {
@@ -43,9 +43,8 @@ export async function readOwner(folder: string): Promise<BoxOwner | undefined> {
 }
 
 /**
- * Makes the state folder of a box, with its owner in it, in one step: either the folder is ours and says so, or it
- * is not there. Whoever comes second is refused.
- * @throws LAB_BOX_RUNNING
+ * Atomically creates the state folder of a lab site with its owner record. Of two concurrent claims, the second fails.
+ * @throws LAB_BOX_RUNNING if the folder already exists.
  */
 export async function createStateFolder(boxId: string, attach?: string): Promise<void> {
   const { pid } = process;
@@ -55,7 +54,7 @@ export async function createStateFolder(boxId: string, attach?: string): Promise
   const owner: BoxOwner = { pid, startTicks, ...(attach === undefined ? {} : { attach }) };
   await writeFile(ownerFile(claim), JSON.stringify(owner));
   try {
-    // rename(2) refuses a folder that is there and not empty.
+    // rename(2) fails if the target folder exists and is not empty.
     await rename(claim, stateFolderOf(boxId));
   } catch (error) {
     await rm(claim, { recursive: true, force: true });

@@ -1,53 +1,53 @@
 /**
- * The plan of a site in a box: which namespaces, bridges and links exist and what they are called. Pure.
+ * Plans the namespaces, bridges and links of a lab site, and their names. Pure.
  *
- * Invariant: every name that is visible on the host carries the box id, so that two boxes never meet and a
- * later start can find everything a killed one has left. Names inside a namespace need no id.
+ * Invariant: every name visible on the host contains the box ID, so that two lab sites never collide and a later start
+ * can find everything that a killed one left behind. Names inside a namespace need no ID.
  *
  *      hub ─ bridge `lan` ─┬─ a   ┌───────────────┐      dr ─ bridge `lan` ─── d
  *                          ├─ b   │ shuttle (WAN) │──────┘
  *                          ├─ phones, trunk, his ─┤      witness ─ bridge `lan` ─── w
  *                          └──────┘               └──────┘
  */
-import type { SiteDocument } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '../../firmware-config/schema/site.js';
 
 export const BOX_PREFIX = 'wl';
 export const BOX_ID_PATTERN = /^[a-z0-9]{1,8}$/;
-/** A place's bridge has the same name in every place's hub: the namespace tells them apart. */
+/** The bridge has the same name in the hub of every location; the namespaces keep them apart. */
 export const BRIDGE = 'lan';
 /** Name of the network interface of every node and client. */
 export const NODE_INTERFACE = 'eth0';
 
-export type PlaceId = SiteDocument['places'][number]['id'];
+export type PlaceId = SiteConfig['places'][number]['id'];
 
-/** Something with one interface on one place's LAN. */
+/** A node or client: a namespace with one interface on the LAN of one location. */
 export interface SpacePlan {
-  /** `a`, `phones`, ... */
+  /** For example `a` or `phones`. */
   readonly id: string;
   readonly kind: 'node' | 'client';
   /** Name of the network namespace on the host. */
   readonly namespace: string;
   readonly place: PlaceId;
-  /** Addresses in CIDR notation, the first is the main one. */
+  /** Addresses in CIDR notation; the first is the primary address. */
   readonly addresses: readonly string[];
   readonly gateway: string;
-  /** The interface of the place's hub that this space is plugged into. */
+  /** The hub interface that this node or client is connected to. */
   readonly port: string;
 }
 
 export interface PlacePlan {
   readonly id: PlaceId;
-  /** Namespace with this place's bridge, which is also its router. */
+  /** Namespace that holds this location's bridge and acts as its router. */
   readonly namespace: string;
   readonly subnet: string;
   /** The router's address in CIDR notation. */
   readonly gateway: string;
 }
 
-/** A shuttled link from the site's router to another place's router. */
+/** An emulated WAN link, carried by the shuttle, from the primary site's router to the router of another location. */
 export interface WanPlan {
   readonly place: PlaceId;
-  /** TUN interface at the site's router and at the far one. */
+  /** TUN interfaces at the primary site's router (near) and at the remote router (far). */
   readonly nearInterface: string;
   readonly farInterface: string;
   readonly nearAddress: string;
@@ -69,7 +69,7 @@ export interface BoxPlan {
   readonly wans: readonly WanPlan[];
 }
 
-/** Clients on the site's LAN; phones get a range so that each can have its own address. */
+/** Clients on the site LAN. Phones get a range, so that each can have its own address. */
 const CLIENTS = [
   { id: 'phones', firstHost: 100, count: 16 },
   { id: 'trunk', firstHost: 20, count: 1 },
@@ -92,7 +92,7 @@ export function namespaceName(boxId: string, spaceId: string): string {
   return `${BOX_PREFIX}-${boxId}-${spaceId}`;
 }
 
-function planPlace(boxId: string, place: SiteDocument['places'][number]): PlacePlan {
+function planPlace(boxId: string, place: SiteConfig['places'][number]): PlacePlan {
   return {
     id: place.id,
     namespace: namespaceName(boxId, place.id === 'site' ? 'hub' : `hub-${place.id}`),
@@ -113,7 +113,7 @@ function planWan(place: PlaceId, index: number): WanPlan {
   };
 }
 
-function planNodes(boxId: string, site: SiteDocument, places: ReadonlyMap<string, PlacePlan>): SpacePlan[] {
+function planNodes(boxId: string, site: SiteConfig, places: ReadonlyMap<string, PlacePlan>): SpacePlan[] {
   return site.nodes.flatMap((node) => {
     const place = places.get(node.place);
     if (place === undefined) return [];
@@ -145,8 +145,8 @@ function planClients(boxId: string, site: PlacePlan): SpacePlan[] {
   }));
 }
 
-/** @returns what has to exist for this site document; the same document and id give the same plan. */
-export function planBox(boxId: string, site: SiteDocument): BoxPlan {
+/** Plans the network for a site configuration. The same configuration and ID always give the same plan. */
+export function planBox(boxId: string, site: SiteConfig): BoxPlan {
   const places = site.places.map((place) => planPlace(boxId, place));
   const hub = places.find((place) => place.id === 'site');
   if (hub === undefined)
@@ -164,7 +164,7 @@ export function planBox(boxId: string, site: SiteDocument): BoxPlan {
   };
 }
 
-/** All namespaces of a box, hubs first. */
+/** Returns all namespaces of a lab site, hubs first. */
 export function namespacesOf(plan: BoxPlan): string[] {
   return [
     plan.hub.namespace,
@@ -179,7 +179,7 @@ export function getSpace(plan: BoxPlan, id: string): SpacePlan {
   return space;
 }
 
-/** The hub (bridge and router) that a space is plugged into. */
+/** Returns the hub (bridge and router) that a node or client is connected to. */
 export function hubOf(plan: BoxPlan, space: SpacePlan): PlacePlan {
   return [plan.hub, ...plan.farPlaces].find((place) => place.id === space.place) ?? plan.hub;
 }

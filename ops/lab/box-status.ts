@@ -1,6 +1,6 @@
-/** How a whole box is, as one value; never an exception, whatever is broken in it. */
+/** Collects the status of a whole lab site. Failures are reported in the status, never thrown. */
 import { isOperatingError } from '../../cluster/base/errors.js';
-import type { SiteDocument, SiteNode } from '../../firmware-config/schema/site.js';
+import type { SiteConfig, SiteNode } from '../../firmware-config/schema/site.js';
 import type { Box } from './box.js';
 import type { MachineInspection } from './machine/inspection.js';
 import type { NetworkFaultStatus } from './network-faults.js';
@@ -9,16 +9,16 @@ export interface NodeStatus {
   readonly id: string;
   readonly place: SiteNode['place'];
   readonly address: string;
-  /** `no answer`: it is on, and its supervisor does not answer: frozen, or far too busy. */
+  /** `no answer`: the node is powered on, but its supervisor does not respond because it is frozen or overloaded. */
   readonly power: 'on' | 'off' | 'starting' | 'no answer';
-  /** Only of a node that is on. */
+  /** Present only while `power` is `on`. */
   readonly inspection?: MachineInspection;
 }
 
 export interface BoxStatus {
   readonly box: string;
-  readonly layout: SiteDocument['layout'];
-  /** Where the panel is reached from the host. */
+  readonly layout: SiteConfig['layout'];
+  /** Panel URLs that are reachable from the host. */
   readonly panel: readonly string[];
   readonly nodes: readonly NodeStatus[];
   readonly network: NetworkFaultStatus;
@@ -35,8 +35,8 @@ async function inspectNode(box: Box, node: SiteNode): Promise<NodeStatus> {
   }
 }
 
-/** All nodes at once, so that a frozen one costs one deadline (1.5 s). */
-export async function inspectBox(box: Box, site: SiteDocument, panel: readonly string[]): Promise<BoxStatus> {
+/** Inspects all nodes in parallel, so that frozen nodes cost only one timeout (1.5 s). */
+export async function inspectBox(box: Box, site: SiteConfig, panel: readonly string[]): Promise<BoxStatus> {
   const nodes = await Promise.all(site.nodes.map((node) => inspectNode(box, node)));
   return { box: box.plan.boxId, layout: site.layout, panel, nodes, network: box.networkFaults() };
 }

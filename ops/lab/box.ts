@@ -1,8 +1,8 @@
 /**
- * A site in a box: its network and its machines, and the faults that can be done to them.
+ * A lab site: its network, its machines and the faults that can be injected into them.
  *
- * Invariant: whatever happens to this process, nothing of the box outlives it but named namespaces and the state
- * folder, which the next start removes (leftovers.ts). Never touches a host interface, firewall rule or sysctl.
+ * Invariant: however this process ends, only the named namespaces and the state folder outlive it, and the next start
+ * removes them (leftovers.ts). No host interface, firewall rule or sysctl is changed.
  */
 import { existsSync } from 'node:fs';
 import { cp, readdir } from 'node:fs/promises';
@@ -16,7 +16,7 @@ import { exampleTelephony } from '../../firmware-config/defaults/example-telepho
 import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseRouting } from '../../firmware-config/load/parse-routing.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
-import type { CallDocuments } from '../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import { findPartner, type Site } from '../../firmware-config/derive/site-nodes.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { opsErrors } from '../errors.js';
@@ -35,38 +35,38 @@ import type { Impairment } from './wan/impairment.js';
 export interface BoxOptions {
   readonly boxId: string;
   readonly site: Site;
-  /** Checked; default: the demonstration hospital. */
-  readonly calls?: CallDocuments;
-  /** More of the document of each node. */
+  /** Validated call configuration. Defaults to the demonstration hospital. */
+  readonly calls?: CallConfigs;
+  /** Extra fields for the configuration of each node. */
   readonly node?: object;
   readonly clock: Clock;
-  /** Program that runs rqlited. */
+  /** Path of the rqlited executable. */
   readonly rqlited: string;
   readonly nodeProgram: string;
-  /** Root of the compiled tree's project, for the programs of our own. */
+  /** Project root that contains the compiled Wardline programs. */
   readonly projectRoot: string;
-  /** Major version of that rqlited; default: of the one that the npm package brings. */
+  /** Major version of that rqlited. Defaults to the version in the npm package. */
   readonly rqlitedMajor?: number;
-  /** Host interface that the box will be attached to (attach.ts); no two boxes have the same. */
+  /** Host interface that the lab site will be attached to (attach.ts). Two lab sites cannot share one. */
   readonly attach?: string;
   /** If set, `stop` copies each node's logs to `<logArchive>/<boxId>/<node>` before it deletes them. */
   readonly logArchive?: string | undefined;
-  /** Called for whatever a person should see: one sentence. */
+  /** Receives one-line messages for the user. */
   readonly say: (sentence: string) => void;
 }
 
-/** Two keepalived that start together need their start-up delay of a second and a down time. */
-const SETTLE_MS_MAX = 10_000;
-const FIT_EVERY_MS = 100;
+/** Two keepalived instances that start together need their one-second start-up delay plus a master-down interval. */
+const SETTLE_TIMEOUT_MS = 10_000;
+const MOVE_RETRY_MS = 100;
 
-/** Does a step of a start; the sentence that it returns says what was done. */
+/** Runs one start-up step. `work` returns a message that describes what it did. */
 export type StepRunner = (work: () => Promise<string>) => Promise<void>;
 
 const runStep: StepRunner = async (work) => {
   await work();
 };
 
-function demonstrationHospital(site: Site): CallDocuments {
+function demonstrationHospital(site: Site): CallConfigs {
   const routing = parseRouting(exampleRouting);
   return { routing, telephony: parseTelephony(exampleTelephony(), { routing, site }) };
 }
@@ -79,9 +79,9 @@ export class Box {
   readonly stateFolder: string;
   readonly #options: BoxOptions;
   readonly #machines: ReadonlyMap<string, Machine>;
-  /** Machines that are set up as a node and stand elsewhere. */
-  readonly #twins: Machine[] = [];
-  readonly #calls: CallDocuments;
+  /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
+  readonly #duplicates: Machine[] = [];
+  readonly #calls: CallConfigs;
   readonly #faults: NetworkFaults;
   #isClaimed = false;
 
@@ -103,10 +103,11 @@ export class Box {
   }
 
   /**
-   * Claims the name, then network, disks, every machine at once, then each service address to its home. Resolves when
-   * every service is up or given up. When it throws, `stop` removes what exists.
-   * @param step is told each step as a sentence once it is done
-   * @throws LAB_BOX_RUNNING when a living process has a box of this id
+   * Claims the box ID, creates the network and disks, boots all machines in parallel and moves each service address to
+   * its home node. Resolves when every service is up or has been given up. After a failure, `stop` removes what was
+   * created.
+   * @param step Runs each step and receives its completion message.
+   * @throws LAB_BOX_RUNNING if a running process owns a lab site with this ID.
    */
   async start(step: StepRunner = runStep): Promise<void> {
     const { boxId, clock, attach } = this.#options;
@@ -131,17 +132,17 @@ export class Box {
       return `power on: ${names}, with their daemons`;
     });
     await step(async () => {
-      await this.returnHome();
+      await this.failBackAll();
       return 'every service address is at its home';
     });
   }
 
-  /** This process has made something of it that `stop` will remove. */
+  /** Whether this process has created anything for `stop` to remove. */
   get exists(): boolean {
     return this.#isClaimed;
   }
 
-  /** Takes everything down and forgets it. Idempotent; never touches a box of another process. */
+  /** Shuts the lab site down and removes its state. Idempotent; never touches a lab site of another process. */
   async stop(): Promise<void> {
     if (!this.#isClaimed) return;
     await this.cutPower();
@@ -151,12 +152,12 @@ export class Box {
     this.#isClaimed = false;
   }
 
-  /** Every machine that is on loses its power, which also ends a start that waits for it. */
+  /** Powers off every machine, which also aborts a start that is waiting for one. */
   async cutPower(): Promise<void> {
-    await Promise.all([...this.#machines.values(), ...this.#twins].map((machine) => machine.powerOff()));
+    await Promise.all([...this.#machines.values(), ...this.#duplicates].map((machine) => machine.powerOff()));
   }
 
-  /** A power cut: the link goes down and every process of the node ends, in one step. */
+  /** Simulates a power cut: takes the link down and kills all processes of the node at once. */
   async kill(nodeId: string): Promise<void> {
     const machine = this.#getOn(nodeId);
     await this.network.setPort(nodeId, 'down');
@@ -166,31 +167,31 @@ export class Box {
   }
 
   /**
-   * Boots a node that is off, from the disk it had, with a network interface that knows nothing, and moves its
-   * address back to it (rule 8: nobody takes one back by coming up).
-   * @returns whether every address is at its home; not while a partner is off
+   * Boots a powered-off node from its existing disk with a new network interface, then fails its service address back
+   * (rule 8: a node never reclaims an address just by starting).
+   * @returns Whether every service address is on its home node; false while a partner is off.
    */
   async powerOn(nodeId: string): Promise<boolean> {
     const machine = this.#get(nodeId);
     if (machine.isOn) throw opsErrors.LAB_NODE_ON({ node: nodeId });
     await this.network.plug(nodeId);
     await machine.powerOn();
-    return this.returnHome();
+    return this.failBackAll();
   }
 
   /**
-   * Somebody sets up a spare machine with the documents of a node, in the place and with the address of a client. Its services
-   * start by and by, or are refused.
+   * Boots a spare machine with the configuration of a node, in the namespace and with the address of a client. Does not
+   * wait for its services, which either start later or are rejected.
    */
-  async addTwin(nodeId: string, spaceId: string): Promise<Machine> {
+  async addDuplicateNode(nodeId: string, spaceId: string): Promise<Machine> {
     const machine = this.#makeMachine(nodeId, spaceId);
-    this.#twins.push(machine);
+    this.#duplicates.push(machine);
     await machine.makeDisk();
     void machine.powerOn();
     return machine;
   }
 
-  /** A node that is off gets an empty disk, as after a repair. What it is set up with is there at its next boot. */
+  /** Gives a powered-off node an empty disk, as after a repair. Its configuration is installed at the next boot. */
   async replaceDisk(nodeId: string): Promise<void> {
     const machine = this.#get(nodeId);
     if (machine.isOn) throw opsErrors.LAB_NODE_ON({ node: nodeId });
@@ -198,10 +199,10 @@ export class Box {
   }
 
   /**
-   * Moves each service address to its home, one after the other, where both partners are on.
-   * @returns whether every address is at its home now
+   * Fails each service address back to its home node in turn, provided that both partners are on.
+   * @returns Whether every service address is now on its home node.
    */
-  async returnHome(): Promise<boolean> {
+  async failBackAll(): Promise<boolean> {
     const { site } = this.#options;
     let areAllHome = true;
     for (const { id, serviceAddress } of site.nodes) {
@@ -211,15 +212,18 @@ export class Box {
         areAllHome = false;
         continue;
       }
-      await this.#moveHome(id, [id, partner.id]);
+      await this.#failBack(id, [id, partner.id]);
     }
     return areAllHome;
   }
 
-  /** A node that has just started makes a call to itself first; until then its address may go to and fro. */
-  async #moveHome(home: string, nodes: readonly string[]): Promise<void> {
+  /**
+   * Fails one address back. A node that has just started runs a self-test call first; until then its address may move
+   * back and forth.
+   */
+  async #failBack(home: string, nodes: readonly string[]): Promise<void> {
     const { clock } = this.#options;
-    const endMs = clock.monotonicMs() + SETTLE_MS_MAX;
+    const endMs = clock.monotonicMs() + SETTLE_TIMEOUT_MS;
     for (;;) {
       const owner = await this.#waitForSettledOwner(home, nodes);
       if (owner === home) return;
@@ -229,41 +233,47 @@ export class Box {
       } catch (error) {
         const isTooEarly = isOperatingError(error, 'NODE_MOVE_NOT_POSSIBLE');
         if (!isTooEarly || clock.monotonicMs() > endMs) throw error;
-        await clock.sleep(FIT_EVERY_MS);
+        await clock.sleep(MOVE_RETRY_MS);
       }
     }
   }
 
   /**
-   * Moves a service address from its owner to the partner, as a person would for maintenance.
-   * @param home node whose home address it is
+   * Moves a service address from its owner to the partner, as an operator would for maintenance.
+   * @param home ID of the address's home node.
    * @throws NODE_MOVE_NOT_POSSIBLE, NODE_MOVE_FAILED, LAB_NODE_OFF
    */
   async move(home: string, owner: string): Promise<void> {
-    await this.#getOn(owner).askNode('move', { home });
+    await this.#getOn(owner).requestNodeService('move', { home });
   }
 
-  /** What the node service of a node says of the service addresses; empty for a node without a partner. */
+  /** Returns the address ownership that a node's node service reports. Empty for a node without a partner. */
   async ownership(nodeId: string): Promise<readonly OwnershipStatus[]> {
     return (await this.nodeStatus(nodeId)).ownership;
   }
 
-  /** Asks call control of a node, as its own panel would. @throws its operating error; LAB_NODE_OFF */
-  askCalls(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).askCalls(method, params);
+  /**
+   * Calls an RPC method of a node's call control, as its panel would.
+   * @throws The method's operational error, or LAB_NODE_OFF.
+   */
+  requestCallControl(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
+    return this.#getOn(nodeId).requestCallControl(method, params);
   }
 
-  /** Asks the SIP engine of a node. @throws its operating error; LAB_NODE_OFF */
-  askEngine(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).askEngine(method, params);
+  /**
+   * Calls an RPC method of a node's SIP engine.
+   * @throws The method's operational error, or LAB_NODE_OFF.
+   */
+  requestEngine(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
+    return this.#getOn(nodeId).requestEngine(method, params);
   }
 
-  /** What the node service of a node says. */
+  /** Returns the status that a node's node service reports. */
   async nodeStatus(nodeId: string): Promise<NodeReport & { readonly ownership: readonly OwnershipStatus[] }> {
-    return (await this.#getOn(nodeId).askNode('status')) as Awaited<ReturnType<Box['nodeStatus']>>;
+    return (await this.#getOn(nodeId).requestNodeService('status')) as Awaited<ReturnType<Box['nodeStatus']>>;
   }
 
-  /** The whole node stands still for a time, as a virtual machine does while a snapshot is taken. */
+  /** Stalls the whole node for `forMs`, like a virtual machine during a snapshot. */
   async freeze(nodeId: string, forMs: number): Promise<void> {
     const machine = this.#getOn(nodeId);
     await machine.signalAll('SIGSTOP');
@@ -271,37 +281,37 @@ export class Box {
     await machine.signalAll('SIGCONT');
   }
 
-  /** As `freeze`, until its power is cut. Resolves when it stands. */
+  /** Stalls the whole node until it is powered off. Resolves once its processes have been stopped. */
   async hang(nodeId: string): Promise<void> {
     await this.#getOn(nodeId).signalAll('SIGSTOP');
   }
 
-  /** One service of a node stands still for a time. */
+  /** Stalls one service of a node for `forMs`. */
   async freezeService(nodeId: string, service: string, forMs: number): Promise<void> {
     const params = { service, signal: 'SIGSTOP', thawAfterMs: forMs };
-    await this.#getOn(nodeId).ask('signal', params, forMs + 5000);
+    await this.#getOn(nodeId).request('signal', params, forMs + 5000);
   }
 
-  /** One service of a node crashes, or is told to end; its supervisor restarts it. */
+  /** Crashes (SIGKILL) or terminates (SIGINT) one service of a node. The supervisor restarts it. */
   async killService(
     nodeId: string,
     service: string,
     signal: 'SIGKILL' | 'SIGINT' = 'SIGKILL',
   ): Promise<void> {
-    await this.#getOn(nodeId).ask('signal', { service, signal });
+    await this.#getOn(nodeId).request('signal', { service, signal });
   }
 
-  /** Nothing passes between two nodes or clients, besides what is cut already. */
+  /** Blocks traffic between two nodes or clients, in addition to existing partitions. */
   partition(one: string, other: string, options?: PartitionOptions): Promise<void> {
     return this.#faults.partition(one, other, options);
   }
 
-  /** Cuts, pulled cables and WANs as they were at the start. */
+  /** Removes all partitions, reconnects cables and resets the WAN links. */
   heal(): Promise<void> {
     return this.#faults.heal();
   }
 
-  /** Pulls the cable of a node; everything on it runs on. */
+  /** Disconnects the network cable of a node. Its processes keep running. */
   async unplug(nodeId: string): Promise<void> {
     this.#getOn(nodeId);
     await this.#faults.unplug(nodeId);
@@ -312,7 +322,11 @@ export class Box {
     await this.#faults.plug(nodeId);
   }
 
-  /** @param change what is not named stays as it is. @returns what the WAN does to packets now */
+  /**
+   * Changes the impairment of the WAN link to a location.
+   * @param change Omitted fields keep their values.
+   * @returns The resulting impairment.
+   */
   wan(place: string, change: Partial<Impairment>): Promise<Impairment> {
     return this.#faults.wan(place, change);
   }
@@ -321,22 +335,31 @@ export class Box {
     return this.#faults.status();
   }
 
-  /** Not one block of the node's disk stays free, for root neither. @returns bytes taken */
+  /**
+   * Fills the node's disk completely, including the blocks reserved for root.
+   * @returns The number of bytes allocated.
+   */
   fillDisk(nodeId: string): Promise<number> {
     return this.#getOn(nodeId).fillDisk();
   }
 
-  /** Takes back `fillDisk`. */
+  /** Undoes `fillDisk`. */
   freeDisk(nodeId: string): Promise<void> {
     return this.#getOn(nodeId).freeDisk();
   }
 
-  /** How a node is, as far as its parts answer. @throws LAB_NODE_OFF, RPC_NO_ANSWER when it is frozen */
+  /**
+   * Returns the state of those components of a node that respond.
+   * @throws LAB_NODE_OFF, or RPC_NO_ANSWER if the node is frozen.
+   */
   inspect(nodeId: string): Promise<MachineInspection> {
     return this.#getOn(nodeId).inspect();
   }
 
-  /** @throws LAB_NODE_OFF, RPC_NO_ANSWER when it is frozen */
+  /**
+   * Returns the status that the node's supervisor reports.
+   * @throws LAB_NODE_OFF, or RPC_NO_ANSWER if the node is frozen.
+   */
   status(nodeId: string): Promise<MachineStatus> {
     return this.#getOn(nodeId).status();
   }
@@ -345,17 +368,23 @@ export class Box {
     return this.#get(nodeId).isOn;
   }
 
-  /** Runs a program of a client or node namespace, on the host's file system. @returns its standard output */
+  /**
+   * Runs a command in the network namespace of a client or node, on the host's file system.
+   * @returns Its standard output.
+   */
   runIn(spaceId: string, command: readonly string[], deadlineMs?: number): Promise<string> {
     const words = diesWithParent(inNamespace(getSpace(this.plan, spaceId).namespace, command));
     const { clock } = this.#options;
     return run(words, deadlineMs === undefined ? { clock } : { clock, deadlineMs });
   }
 
-  /** @returns the node that owns the address and whose partner has confirmed it. @throws LAB_NO_OWNER */
+  /**
+   * Waits until a node owns the address and its partner has confirmed that, and returns the owner's ID.
+   * @throws LAB_NO_OWNER on timeout.
+   */
   async #waitForSettledOwner(home: string, nodes: readonly string[]): Promise<string> {
     const { clock } = this.#options;
-    const endMs = clock.monotonicMs() + SETTLE_MS_MAX;
+    const endMs = clock.monotonicMs() + SETTLE_TIMEOUT_MS;
     let seen = 'nothing';
     while (clock.monotonicMs() < endMs && nodes.every((id) => this.isOn(id))) {
       const states = await Promise.all(
@@ -369,7 +398,7 @@ export class Box {
       seen = states.map(({ id, state }) => `${id} ${state}`).join(', ');
       await clock.sleep(50);
     }
-    throw opsErrors.LAB_NO_OWNER({ home, seconds: SETTLE_MS_MAX / 1000, seen });
+    throw opsErrors.LAB_NO_OWNER({ home, seconds: SETTLE_TIMEOUT_MS / 1000, seen });
   }
 
   async #archiveLogs(): Promise<void> {
@@ -428,7 +457,7 @@ export class Box {
   }
 }
 
-/** @returns one sentence for a person, or undefined when all is well */
+/** Formats a service report as a one-line message. Returns undefined if the service is up. */
 export function describeReport(machine: string, report: ServiceReport): string | undefined {
   const { service, what, detail } = report;
   switch (what) {

@@ -1,5 +1,5 @@
 /**
- * The laboratory's command: `start` brings a box up in the foreground, everything else is a command to a box that runs.
+ * The lab CLI. `start` runs a lab site in the foreground; every other command is sent to a running lab site.
  *
  *     node dist/ops/lab/lab-main.js start [--box ID] ...
  *     node dist/ops/lab/lab-main.js kill a [--box ID]
@@ -30,7 +30,7 @@ function print(text: string): void {
 
 function listenForStop(): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop.ask);
-  // Whoever read this has gone (a pipe that was closed, a terminal that went away): as if it had been hung up.
+  // The reader is gone (closed pipe or terminal): treat that like SIGHUP.
   process.stdout.on('error', stop.ask);
   process.stderr.on('error', stop.ask);
 }
@@ -42,7 +42,7 @@ async function start(words: readonly string[]): Promise<void> {
     return;
   }
   listenForStop();
-  // Only here: a command to a running box shall be there at once, and these take longer to load than to use.
+  // These modules are slow to load. Import them only here, so that commands to a running lab site start quickly.
   const { exampleSite } = await import('../../firmware-config/defaults/example-site.js');
   const { parseSite } = await import('../../firmware-config/load/parse-site.js');
   const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');

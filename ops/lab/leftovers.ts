@@ -1,8 +1,8 @@
 /**
- * What killed boxes have left, and its removal. Processes, mounts and loop devices of a box end with its owner
- * (docs/adr/0001); named namespaces and the state folder stay.
+ * Finds and removes the leftovers of killed lab sites. Processes, mounts and loop devices end with the owner process
+ * (docs/adr/0001); named namespaces and the state folder remain.
  *
- * Must never touch a box whose owner lives, nor one whose owner is not known and in which anything still runs.
+ * Must never touch a lab site whose owner is running, or one with an unknown owner and running processes.
  */
 import { readdir, rm, stat } from 'node:fs/promises';
 import type { Clock } from '../../cluster/base/clock.js';
@@ -14,16 +14,16 @@ import { withLabLock } from './lab-lock.js';
 import { run } from './shell.js';
 import { CLAIM_PREFIX, isBoxId, STATE_ROOT, stateFolderOf } from './state-folder.js';
 
-/** What is seen of one box from outside. */
+/** The state of one lab site as seen from the host. */
 export interface BoxTrace {
   readonly id: string;
   readonly owner: 'alive' | 'dead' | 'unknown';
   /** Undefined without a state folder. */
   readonly folderAgeMs?: number;
   readonly namespaces: readonly string[];
-  /** Looked for only when the owner is unknown. */
+  /** Counted only when the owner is unknown. */
   readonly processCount: number;
-  /** Host interface that it is attached to. */
+  /** Host interface that the lab site is attached to. */
   readonly attach?: string;
 }
 
@@ -32,10 +32,10 @@ export interface Verdict {
   readonly reason: string;
 }
 
-/** A folder without an owner may be one that another release is just making. */
+/** A recent folder without an owner record may belong to a lab site that another release is just creating. */
 const UNKNOWN_AGE_MS_MIN = 60_000;
 
-/** Pure. */
+/** Decides whether a lab site is a leftover that may be removed. Pure. */
 export function decideLeftover(trace: BoxTrace): Verdict {
   if (trace.owner === 'alive') return { isLeftover: false, reason: 'its owner is running' };
   if (trace.owner === 'dead') return { isLeftover: true, reason: 'its command was killed' };
@@ -45,7 +45,10 @@ export function decideLeftover(trace: BoxTrace): Verdict {
   return { isLeftover: true, reason: 'nobody owns it and nothing runs in it' };
 }
 
-/** @returns the namespaces of each box by its id. Pure. @param listed output of `ip netns list` */
+/**
+ * Groups lab namespaces by box ID. Pure.
+ * @param listed Output of `ip netns list`.
+ */
 export function groupNamespaces(listed: string): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>();
   for (const line of listed.split('\n')) {
@@ -59,7 +62,7 @@ export function groupNamespaces(listed: string): ReadonlyMap<string, readonly st
 
 async function countProcesses(namespaces: readonly string[], clock: Clock): Promise<number> {
   const lists = await Promise.all(
-    // A namespace that has gone meanwhile has no processes.
+    // A namespace that has been deleted in the meantime has no processes.
     namespaces.map((name) => run(['ip', 'netns', 'pids', name], { clock }).catch(() => '')),
   );
   return lists.join('\n').split('\n').filter(Boolean).length;
@@ -79,7 +82,7 @@ async function findTrace(id: string, namespaces: readonly string[], clock: Clock
   return { id, owner: 'unknown', namespaces, processCount, ...age };
 }
 
-/** Every box of this machine, running or left over. */
+/** Lists all lab sites on this host, running or left over. */
 export async function findTraces(clock: Clock): Promise<readonly BoxTrace[]> {
   const names = await readdir(STATE_ROOT).catch(() => []);
   const groups = groupNamespaces(await run(['ip', 'netns', 'list'], { clock }));
@@ -87,8 +90,8 @@ export async function findTraces(clock: Clock): Promise<readonly BoxTrace[]> {
   return Promise.all(ids.map((id) => findTrace(id, groups.get(id) ?? [], clock)));
 }
 
-const DISK_LOOK_EVERY_MS = 50;
-const DISK_LOOKS_MAX = 100;
+const DISK_POLL_INTERVAL_MS = 50;
+const DISK_POLLS_MAX = 100;
 
 interface LoopDevices {
   readonly loopdevices?: readonly { readonly name: string; readonly 'back-file': string | null }[];
@@ -102,17 +105,19 @@ async function findDisks(folder: string, clock: Clock): Promise<readonly string[
     .map(({ name }) => name);
 }
 
-/** The kernel frees a disk with the last mount of its machine; this is for one that was attached by hand. */
+/** Detaches loop devices that were attached manually. The kernel frees the others with the machine's last mount. */
 async function detachDisks(folder: string, clock: Clock): Promise<void> {
   for (const name of await findDisks(folder, clock))
     await run(['losetup', '--detach', name], { clock }).catch(() => undefined);
 }
 
-/** First it writes what the machine had not written yet (seen for a moment on a busy disk). */
+/**
+ * Waits for the loop devices to be freed. The kernel first flushes pending writes, which takes a moment on a busy disk.
+ */
 async function untilDisksAreFree(folder: string, clock: Clock): Promise<void> {
-  for (let looks = 0; looks < DISK_LOOKS_MAX; looks += 1) {
+  for (let polls = 0; polls < DISK_POLLS_MAX; polls += 1) {
     if ((await findDisks(folder, clock)).length === 0) return;
-    await clock.sleep(DISK_LOOK_EVERY_MS);
+    await clock.sleep(DISK_POLL_INTERVAL_MS);
   }
 }
 
@@ -122,7 +127,7 @@ async function removeBox(id: string, clock: Clock): Promise<void> {
   await rm(stateFolderOf(id), { recursive: true, force: true });
 }
 
-/** Claims of starts that were killed before they had a box. */
+/** Removes the claim folders of starts that were killed before they had a state folder. */
 async function removeDeadClaims(clock: Clock): Promise<void> {
   const names = await readdir(STATE_ROOT).catch(() => []);
   for (const name of names.filter((candidate) => candidate.startsWith(CLAIM_PREFIX))) {
@@ -136,8 +141,9 @@ async function removeDeadClaims(clock: Clock): Promise<void> {
 }
 
 /**
- * May a box of this id be made beside those that stay? Pure.
- * @throws LAB_BOX_RUNNING, LAB_BAD_ARGUMENT when another box is attached to the same interface
+ * Checks that a lab site with this ID can be created alongside the remaining ones. Pure.
+ * @throws LAB_BOX_RUNNING if the ID is in use.
+ * @throws LAB_BAD_ARGUMENT if another lab site is attached to the same interface.
  */
 export function checkClaim(boxId: string, attach: string | undefined, staying: readonly BoxTrace[]): void {
   if (staying.some(({ id }) => id === boxId)) throw opsErrors.LAB_BOX_RUNNING({ box: boxId });
@@ -151,9 +157,9 @@ export function checkClaim(boxId: string, attach: string | undefined, staying: r
 }
 
 /**
- * Removes what killed boxes have left, then makes the state folder of a new one: whoever comes second finds a box with
- * a living owner.
- * @returns the ids of the boxes that were removed
+ * Removes the leftovers of killed lab sites and creates the state folder of a new one. Runs under the lab lock, so a
+ * concurrent start finds a lab site with a running owner.
+ * @returns The IDs of the removed lab sites.
  * @throws LAB_BOX_RUNNING, LAB_LOCKED, LAB_BAD_ARGUMENT
  */
 export function claimBox(boxId: string, clock: Clock, attach?: string): Promise<readonly string[]> {
@@ -172,7 +178,7 @@ export function claimBox(boxId: string, clock: Clock, attach?: string): Promise<
   });
 }
 
-/** Gives up a box that this process has claimed. Idempotent. */
+/** Releases a lab site that this process has claimed. Idempotent. */
 export async function releaseBox(boxId: string, clock: Clock): Promise<void> {
   await untilDisksAreFree(stateFolderOf(boxId), clock);
   await rm(stateFolderOf(boxId), { recursive: true, force: true });

@@ -1,6 +1,6 @@
 /**
- * The `ip` and `nft` input that builds, changes and takes down a box's network, as text. Pure: what it says is
- * what happens, and a test reads it without root.
+ * Generates the `ip` and `nft` input that creates, changes and removes the lab network. Pure, so it can be tested
+ * without root.
  */
 import {
   BRIDGE,
@@ -22,7 +22,7 @@ export function createNamespace(namespace: string): IpBatch {
   return { lines: [`netns add ${namespace}`] };
 }
 
-/** A place's LAN: a bridge that is also the router's interface, so that hosts reach other places through it. */
+/** Creates a location's LAN: a bridge that is also the router interface through which hosts reach other locations. */
 export function createLan(place: PlacePlan): IpBatch {
   return {
     namespace: place.namespace,
@@ -36,7 +36,7 @@ export function createLan(place: PlacePlan): IpBatch {
   };
 }
 
-/** Plugs a namespace that exists into its place's LAN. */
+/** Connects an existing namespace to the LAN of its location. */
 export function plugIn(plan: BoxPlan, space: SpacePlan): readonly IpBatch[] {
   const hub = hubOf(plan, space);
   return [
@@ -63,14 +63,14 @@ export function setPort(plan: BoxPlan, space: SpacePlan, state: 'up' | 'down'): 
   return { namespace: hubOf(plan, space).namespace, lines: [`link set ${space.port} ${state}`] };
 }
 
-/** Removes the link between a space and its hub, both ends at once. */
+/** Removes both ends of the link between a node or client and its hub. */
 export function removePort(plan: BoxPlan, space: SpacePlan): IpBatch {
   return { namespace: hubOf(plan, space).namespace, lines: [`link delete ${space.port}`] };
 }
 
 /**
- * The far end of a WAN link: a TUN made in the hub is moved to the other place's router and keeps its reader.
- * The MTU stays 1500, as on a leased line.
+ * Connects the far end of a WAN link: a TUN created in the hub is moved to the remote router and keeps its reader. The
+ * MTU stays at 1500, as on a leased line.
  */
 export function connectWan(plan: BoxPlan, wan: WanPlan): readonly IpBatch[] {
   const far = plan.farPlaces.find((place) => place.id === wan.place);
@@ -98,14 +98,14 @@ export function connectWan(plan: BoxPlan, wan: WanPlan): readonly IpBatch[] {
   ];
 }
 
-/** One direction in which nothing passes. `only` limits it to one kind of traffic. */
+/** One blocked direction of a partition. `only` limits it to one kind of traffic. */
 export interface Cut {
   readonly from: string;
   readonly to: string;
   readonly only?: 'vrrp' | 'redis' | 'raft' | 'sip' | 'rtp';
 }
 
-/** Requests and, from the other end, answers: a direction is cut for both. */
+/** Matches both destination and source ports, so that requests and replies in the blocked direction are dropped. */
 const KIND_MATCHES: Readonly<Record<NonNullable<Cut['only']>, readonly string[]>> = {
   vrrp: ['ip protocol 112'],
   redis: ['tcp dport 6381', 'tcp sport 6381'],
@@ -121,7 +121,7 @@ function cutMatch(plan: BoxPlan, cut: Cut, table: 'bridge' | 'inet'): string | u
   const from = plan.spaces.find((space) => space.id === cut.from);
   const to = plan.spaces.find((space) => space.id === cut.to);
   if (from === undefined || to === undefined) return undefined;
-  // Within one LAN the bridge carries it and only ports tell the two ends apart (service addresses move).
+  // Within one LAN the traffic is bridged, and only bridge ports identify the two ends, because service addresses move.
   if (from.place === to.place) {
     return table === 'bridge' ? `iifname "${from.port}" oifname "${to.port}"` : undefined;
   }
@@ -137,7 +137,7 @@ function cutRules(plan: BoxPlan, cut: Cut, table: 'bridge' | 'inet'): readonly s
   return kinds.map((kind) => [match, kind, 'drop'].filter(Boolean).join(' '));
 }
 
-/** The complete nftables input for the site's hub: replaces whatever cuts there were, in one transaction. */
+/** Renders the complete nftables input for the primary site's hub. It replaces all existing cuts in one transaction. */
 export function renderCuts(plan: BoxPlan, cuts: readonly Cut[]): string {
   const chain = (table: 'bridge' | 'inet'): string => {
     const rules = cuts.flatMap((cut) => cutRules(plan, cut, table));

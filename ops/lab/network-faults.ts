@@ -1,6 +1,6 @@
 /**
- * What is wrong with the network of a box on purpose: cuts, pulled cables, worse WANs. Remembers what has been done, so
- * that it can be shown and taken back.
+ * Injects network faults into a lab site (partitions, unplugged cables, WAN impairment) and tracks them, so that they
+ * can be shown and undone.
  */
 import { opsErrors } from '../errors.js';
 import type { BoxNetwork } from './box-network.js';
@@ -9,9 +9,9 @@ import type { Cut } from './network-commands.js';
 import { DEFAULT_IMPAIRMENT, type Impairment } from './wan/impairment.js';
 
 export interface PartitionOptions {
-  /** Only this kind of traffic; default: everything. */
+  /** Blocks only this kind of traffic. Default: all traffic. */
   readonly only?: NonNullable<Cut['only']>;
-  /** Only from the first to the second; default: both ways. */
+  /** Blocks only traffic from the first to the second. Default: both directions. */
   readonly isOneWay?: boolean;
 }
 
@@ -22,7 +22,7 @@ export interface WanStatus {
 
 export interface NetworkFaultStatus {
   readonly cuts: readonly Cut[];
-  /** Nodes and clients whose cable is pulled. */
+  /** Nodes and clients whose cable is unplugged. */
   readonly unplugged: readonly string[];
   readonly wans: readonly WanStatus[];
 }
@@ -50,7 +50,7 @@ export class NetworkFaults {
     };
   }
 
-  /** Nothing passes between the two, besides what is cut already. */
+  /** Blocks traffic between two nodes or clients, in addition to existing partitions. */
   async partition(one: string, other: string, options: PartitionOptions = {}): Promise<void> {
     const only = options.only === undefined ? {} : { only: options.only };
     const wanted: Cut[] = [
@@ -61,7 +61,7 @@ export class NetworkFaults {
     await this.#setCuts([...this.#cuts, ...added]);
   }
 
-  /** Pulls the cable of a node or client; its processes run on. */
+  /** Unplugs the cable of a node or client. Its processes keep running. */
   async unplug(spaceId: string): Promise<void> {
     await this.#network.setPort(spaceId, 'down');
     this.#unplugged.add(spaceId);
@@ -72,12 +72,15 @@ export class NetworkFaults {
     this.#unplugged.delete(spaceId);
   }
 
-  /** A node that lost its power comes back with its cable plugged in. */
+  /** Clears the unplugged flag, because a node that lost power boots with its cable plugged in. */
   forgetCable(spaceId: string): void {
     this.#unplugged.delete(spaceId);
   }
 
-  /** What is not named stays as it is. @throws LAB_BAD_ARGUMENT for a place without a WAN */
+  /**
+   * Changes the impairment of a WAN link. Omitted fields keep their values.
+   * @throws LAB_BAD_ARGUMENT if the location has no WAN link.
+   */
   wan(place: string, change: Partial<Impairment>): Promise<Impairment> {
     const places = this.#plan.wans.map((wan) => wan.place);
     if (!places.some((known) => known === place)) {
@@ -90,7 +93,7 @@ export class NetworkFaults {
     return this.#network.impair(place, change);
   }
 
-  /** Cuts, cables and WANs as they were at the start. */
+  /** Removes all partitions, reconnects cables and resets the WAN links. */
   async heal(): Promise<void> {
     await this.#setCuts([]);
     for (const spaceId of [...this.#unplugged]) await this.plug(spaceId);

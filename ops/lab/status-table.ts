@@ -1,7 +1,7 @@
 /**
- * The status of a box as text for a terminal: one column for each node, one row for each fact. Pure.
+ * Renders the status of a lab site for a terminal, with one column per node and one row per attribute. Pure.
  *
- * With five nodes a column has 14 characters: what a cell says in good times fits in there.
+ * With five nodes a column is 14 characters wide, which fits every value of a healthy site.
  */
 import type { RaftStatus } from '../../cluster/store/rqlite-client.js';
 import type { BoxStatus, NodeStatus } from './box-status.js';
@@ -37,7 +37,7 @@ function renderRows(rows: readonly Row[], columnCount: number): string[] {
   });
 }
 
-/** Nothing is said about the inside of a node that cannot be looked into. */
+/** Returns an empty cell for a node that could not be inspected. */
 function cell(node: NodeStatus, describe: (inspection: MachineInspection) => string): string {
   return node.inspection === undefined ? '' : describe(node.inspection);
 }
@@ -46,7 +46,7 @@ function has(inspection: MachineInspection, service: string): boolean {
   return inspection.services.some(({ name }) => name === service);
 }
 
-/** What a part says, `no answer` when it exists and says nothing, and nothing when the node has no such part. */
+/** Describes a component's value: `no answer` if the component did not respond, `-` if the node does not have it. */
 function answer<T>(
   inspection: MachineInspection,
   service: string,
@@ -85,7 +85,7 @@ function heldRows(nodes: readonly NodeStatus[]): Row[] {
   });
 }
 
-/** One row for each service address that two nodes share: keepalived's role, then what the node service says. */
+/** One row per service address shared by two nodes: the VRRP state, then the ownership state from the node service. */
 function roleRows(nodes: readonly NodeStatus[]): Row[] {
   const homes = new Map<string, string>();
   for (const { inspection } of nodes)
@@ -100,7 +100,7 @@ function roleRows(nodes: readonly NodeStatus[]): Row[] {
   });
 }
 
-/** A replica confirms every second, and its master pings it every second: that much is no lag. */
+/** A replica acknowledges and its master pings once per second, so this much is not lag. */
 const STEADY_SECONDS = 2;
 
 function describeReplication(replication: RedisReplication): string {
@@ -170,7 +170,7 @@ function describeNetwork({ network }: BoxStatus): string[] {
   ];
 }
 
-/** @returns lines of at most WIDTH_MAX columns, without a line break at the end */
+/** Renders the status table as lines of at most WIDTH_MAX columns, without a trailing line break. */
 export function renderStatus(status: BoxStatus): string {
   const leader = status.nodes.map(({ inspection }) => inspection?.raft).find((raft) => raft?.leaderId);
   const raft =

@@ -1,6 +1,6 @@
 /**
- * Makes the demonstration prompts: `node dist/ops/prompts/make-prompts-main.js FOLDER`. What is heard in a file that is there
- * already stays, so that a recording can be put in its place; one run more makes only what is missing.
+ * Generates the demonstration prompts: `node dist/ops/prompts/make-prompts-main.js FOLDER`. Existing files keep their
+ * audio, so a recording can replace a generated prompt; a rerun generates only missing files.
  */
 import { mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import process from 'node:process';
@@ -15,17 +15,17 @@ const clock = new RealClock();
 /** Slightly slower than espeak-ng's default of 175. */
 const WORDS_PER_MINUTE = '150';
 const FOLDERS = { zh: 'zh-CN', en: 'en' } as const;
-const AT_A_TIME = 4;
+const CONCURRENCY = 4;
 const DEADLINE_MS = 20_000;
 
-async function isThere(path: string): Promise<boolean> {
+async function hasContent(path: string): Promise<boolean> {
   return stat(path).then(
     (file) => file.size > 0,
     () => false,
   );
 }
 
-/** espeak-ng writes 22 kHz; the telephone has 8. */
+/** Synthesises a prompt and resamples espeak-ng's 22 kHz to the telephone's 8 kHz. */
 async function speak(language: keyof typeof VOICES, text: string, path: string): Promise<void> {
   const raw = `${path}.raw.wav`;
   await runCommand(['espeak-ng', '-v', VOICES[language], '-s', WORDS_PER_MINUTE, '-w', raw, text], {
@@ -55,8 +55,8 @@ async function speak(language: keyof typeof VOICES, text: string, path: string):
   await runCommand(['rm', '-f', raw], { clock });
 }
 
-/** Whoever has made the file: as the relay opens it at once. */
-async function writeAsPlayed(path: string): Promise<void> {
+/** Rewrites a generated or recorded file in the format that rtpengine opens fastest. */
+async function convertForPlayback(path: string): Promise<void> {
   const file = await readFile(path);
   const played = writeWav(readWav(file));
   if (played.equals(file)) return;
@@ -71,19 +71,19 @@ async function main(folder: string): Promise<void> {
     for (const [id, text] of Object.entries(allPrompts())) {
       const path = `${folder}/${FOLDERS[language]}/${id}.wav`;
       jobs.push(async () => {
-        if (!(await isThere(path))) await speak(language, text[language], path);
-        await writeAsPlayed(path);
+        if (!(await hasContent(path))) await speak(language, text[language], path);
+        await convertForPlayback(path);
       });
     }
   }
   await mkdir(`${folder}/music`, { recursive: true });
   const music = `${folder}/music/hold.wav`;
-  if (!(await isThere(music))) await writeFile(music, writeWav(holdMusic()));
-  await writeAsPlayed(music);
+  if (!(await hasContent(music))) await writeFile(music, writeWav(holdMusic()));
+  await convertForPlayback(music);
   const work = async (): Promise<void> => {
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) await job();
   };
-  await Promise.all(Array.from({ length: AT_A_TIME }, work));
+  await Promise.all(Array.from({ length: CONCURRENCY }, work));
 }
 
 main(process.argv[2] ?? '').catch((error: unknown) => {

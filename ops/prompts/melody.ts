@@ -1,9 +1,9 @@
-/** The hold music: a slow tune of our own, whose end meets its beginning. Pure; 8 kHz, 16 bit. */
+/** Synthesises the music on hold: an original slow tune that loops seamlessly. Pure; 8 kHz, 16 bit. */
 
 export const RATE = 8000;
 const BEAT_SAMPLES = RATE * 0.48;
 
-/** Semitones from A4, one for a beat; of a pentatonic scale, so that nothing clashes. */
+/** One note per beat, in semitones from A4. The scale is pentatonic, so that no notes clash. */
 const TUNE = [
   -9, -5, -2, 0, -2, -5, -7, -9, -9, -7, -5, -2, 3, 0, -2, -5, -9, -5, -2, 0, 3, 0, -2, 0, -5, -7, -9, -7, -5,
   -7, -9, -9,
@@ -14,7 +14,7 @@ function frequency(semitones: number): number {
   return 440 * 2 ** (semitones / 12);
 }
 
-/** A plucked string: rises at once, dies away within the note, and is silent where the next one begins. */
+/** Adds a plucked-string note: a fast attack, then a decay to silence before the next note. */
 function pluck(samples: Float64Array, start: number, length: number, hz: number, level: number): void {
   for (let n = 0; n < length; n += 1) {
     const rise = Math.min(1, n / 80);

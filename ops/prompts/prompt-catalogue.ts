@@ -1,9 +1,9 @@
 /**
- * What callers and call-takers hear, in the words of a hospital's switchboard. Recordings of a person replace them
+ * Texts of the prompts for callers and agents, worded as on a hospital switchboard. Voice recordings can replace them
  * file by file (docs/telephony.md).
  */
 
-import { SPOKEN_MINUTES, SPOKEN_PLACES } from '../../firmware-config/defaults/spoken-numbers.js';
+import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../firmware-config/defaults/spoken-numbers.js';
 
 export interface PromptText {
   readonly zh: string;
@@ -66,16 +66,16 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
 
 const UNITS = ['', '一', '二', '三', '四', '五', '六', '七', '八', '九'];
 
-/** 1 to 99 as they are spoken in a place in a queue. */
+/** Returns the spoken Chinese form of 1 to 99, as used for a queue position. */
 export function chineseNumber(value: number): string {
   const [tens, units] = [Math.floor(value / 10), value % 10];
   if (tens === 0) return UNITS[units] ?? '';
   return `${tens === 1 ? '' : (UNITS[tens] ?? '')}十${UNITS[units] ?? ''}`;
 }
 
-/** Every file by its id. */
+/** Returns all prompts by ID, including queue positions and waiting times. */
 export function allPrompts(): Readonly<Record<string, PromptText>> {
-  const numbers = Array.from({ length: SPOKEN_PLACES }, (_, index) => {
+  const numbers = Array.from({ length: SPOKEN_POSITIONS }, (_, index) => {
     const value = index + 1;
     return [
       `number-${String(value)}`,

@@ -1,9 +1,9 @@
 /**
- * WAV files as the relay plays them: A-law, one channel, 8 kHz. Pure.
+ * Reads and writes WAV files for playback by rtpengine: A-law, mono, 8 kHz. Pure.
  *
- * Not 16 bit PCM, which nearly everybody writes: FFmpeg looks through such a file for sound of other kinds that might be
- * disguised in it, and each time that somebody began to hear one cost 2 to 14 ms of the processor in place of 0.3 (measured,
- * libavformat 59). A telephone line has no more than A-law anyway.
+ * The more common 16-bit PCM is avoided because FFmpeg probes such a file for other formats embedded in it. That cost 2
+ * to 14 ms of CPU at the start of each playback instead of 0.3 (measured, libavformat 59). A telephone line carries
+ * only A-law quality anyway.
  */
 import { decodeALaw, encodeALaw } from '../../cluster/base/tone.js';
 import { opsErrors } from '../errors.js';
@@ -11,7 +11,7 @@ import { opsErrors } from '../errors.js';
 export const WAV_RATE = 8000;
 const SECONDS_MAX = 120;
 const [PCM, A_LAW] = [1, 6];
-/** Of what `writeWav` writes. */
+/** Header size of the files that `writeWav` produces. */
 const HEAD_BYTES = 58;
 
 export function writeWav(samples: Int16Array): Buffer {
@@ -35,7 +35,10 @@ export function writeWav(samples: Int16Array): Buffer {
   return file;
 }
 
-/** @param bytes of a file of `writeWav` */
+/**
+ * Returns the duration of a file produced by `writeWav`.
+ * @param bytes The file size.
+ */
 export function wavLengthMs(bytes: number): number {
   return Math.max(0, Math.round(((bytes - HEAD_BYTES) * 1000) / WAV_RATE));
 }
@@ -46,7 +49,7 @@ function refuse(problem: string, fix: string): Error {
 
 const CONVERT = 'Convert it, for instance with: sox in.wav -r 8000 -c 1 -b 16 out.wav';
 
-/** Nothing above a hundredth of the loudest. */
+/** Whether no sample exceeds 1% of full scale. */
 function isSilent(samples: Int16Array): boolean {
   return samples.every((value) => Math.abs(value) <= 328);
 }
@@ -56,7 +59,7 @@ function samplesOf(data: Buffer, coding: number): Int16Array {
   return Int16Array.from({ length: data.length >> 1 }, (_, index) => data.readInt16LE(index * 2));
 }
 
-/** @returns what says how it is coded, and the samples */
+/** Returns the contents of the format and data chunks. */
 function readChunks(file: Buffer): { readonly format: Buffer | undefined; readonly data: Buffer } {
   let format: Buffer | undefined;
   let data = file.subarray(0, 0);
@@ -77,7 +80,7 @@ function isWav(file: Buffer): boolean {
   );
 }
 
-/** @returns PCM or A-law */
+/** Validates the format chunk and returns its format tag: PCM or A-law. */
 function codingOf(format: Buffer): number {
   const [coding, channels, bits] = [format.readUInt16LE(0), format.readUInt16LE(2), format.readUInt16LE(14)];
   const rate = format.readUInt32LE(4);
@@ -89,8 +92,9 @@ function codingOf(format: Buffer): number {
 }
 
 /**
- * @param file of 16 bit PCM or A-law
- * @throws PROMPT_BAD_WAV for what callers would hear nothing of, or only noise
+ * Decodes a WAV file to samples.
+ * @param file 16-bit PCM or A-law; mono, 8 kHz.
+ * @throws PROMPT_BAD_WAV if the file has another format, or is empty, too long or silent.
  */
 export function readWav(file: Buffer): Int16Array {
   if (!isWav(file)) throw refuse('it is no WAV file', CONVERT);

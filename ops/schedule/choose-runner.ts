@@ -1,18 +1,18 @@
 /**
- * One node of a pair does what is to be done once: the one that holds the first service address. Ownership is the lease:
- * it needs no quorum, goes to the partner with the address in a tenth of a second, and two have it for a moment at most.
+ * Selects the node of a pair that runs singleton tasks: the holder of the first service address. Address ownership acts
+ * as the lease: it needs no quorum, moves to the partner within 0.1 s, and is held by both nodes only momentarily.
  * Pure.
  */
 
 export interface HeldAddress {
-  /** Whose it is when all is well. */
+  /** ID of the address's home node. */
   readonly home: string;
-  /** Null: nobody that is known. */
+  /** ID of the current holder; null if unknown. */
   readonly holder: string | null;
 }
 
-/** @returns undefined when nobody holds any address of the site */
-export function whoRuns(addresses: readonly HeldAddress[]): string | undefined {
+/** Returns the ID of the node that runs the tasks, or undefined if no address of the site has a holder. */
+export function findTaskRunner(addresses: readonly HeldAddress[]): string | undefined {
   const inOrder = addresses.toSorted((one, other) => (one.home < other.home ? -1 : 1));
   return inOrder.find(({ holder }) => holder !== null)?.holder ?? undefined;
 }

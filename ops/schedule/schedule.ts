@@ -1,6 +1,6 @@
 /**
- * What a node does again and again by the clock on the wall. The clock only wakes (node-cron); each task asks what is
- * due, so that one that was missed is done at the next waking, and says whether it is this node's turn.
+ * Runs a node's periodic tasks by wall-clock time. node-cron only triggers them: each task determines what is due, so
+ * that missed work is done on the next run, and whether this node is responsible.
  */
 import { schedule } from 'node-cron';
 import type { Clock } from '../../cluster/base/clock.js';
@@ -9,16 +9,16 @@ import { SteadyClock } from '../../cluster/base/steady-clock.js';
 
 export interface Task {
   readonly name: string;
-  /** Five fields, minute first, in the time zone of the process: the hospital's. */
+  /** Five-field cron expression, in the time zone of the process (the hospital's). */
   readonly expression: string;
-  /** Whether it is this node that does it now. */
+  /** Whether this node is currently responsible for the task. */
   isOurs(): boolean;
   run(): Promise<void>;
 }
 
-/** A waking that comes late is one all the same. */
+/** A trigger that is up to this late still runs. */
 const LATE_MS = 30_000;
-const CLOCK_EVERY_MS = 10_000;
+const CLOCK_CHECK_INTERVAL_MS = 10_000;
 
 function startTask(task: Task, log: Log): { stop(): unknown } {
   const run = async (): Promise<void> => {
@@ -37,7 +37,7 @@ function startTask(task: Task, log: Log): { stop(): unknown } {
   });
 }
 
-/** @returns how to stop all of them */
+/** Starts the tasks and returns a handle that stops all of them. */
 export function startSchedule(tasks: readonly Task[], clock: Clock, log: Log): { stop(): void } {
   const steady = new SteadyClock(clock);
   const start = (): readonly { stop(): unknown }[] => tasks.map((task) => startTask(task, log));
@@ -45,15 +45,16 @@ export function startSchedule(tasks: readonly Task[], clock: Clock, log: Log): {
   const stop = (): void => {
     for (const one of started) void one.stop();
   };
-  const look = (): void => {
-    // node-cron waits for a time on the wall: from a clock that was set back by eight hours nobody would wake for eight hours.
+  const checkClock = (): void => {
+    // node-cron waits for a wall-clock time, so setting the clock back eight hours would suspend all tasks for eight
+    // hours.
     if (steady.follow() !== 0) {
       stop();
       started = start();
     }
-    timer = clock.schedule(CLOCK_EVERY_MS, look);
+    timer = clock.schedule(CLOCK_CHECK_INTERVAL_MS, checkClock);
   };
-  let timer = clock.schedule(CLOCK_EVERY_MS, look);
+  let timer = clock.schedule(CLOCK_CHECK_INTERVAL_MS, checkClock);
   return {
     stop: () => {
       timer.cancel();

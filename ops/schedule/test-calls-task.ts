@@ -1,8 +1,8 @@
-/** Test calls over the outside path: which are due is asked of call control, which makes them one after the other. */
+/** Schedules test calls over the PSTN. Call control reports which are due and places them one at a time. */
 import type { Log } from '../../cluster/base/log.js';
 import type { Task } from './schedule.js';
 
-/** As call control tells it (appliance/call-control/diagnostics/test-calls.ts). */
+/** A scheduled test call, as reported by call control (appliance/test-calls.ts). */
 export interface DueTest {
   readonly number: string;
   readonly trunkId: string;
@@ -16,7 +16,7 @@ export interface TestCallsTaskOptions {
   readonly log: Log;
 }
 
-/** A waking is never exact: what is due within it is due now. */
+/** Triggers are never exact, so a test that is due within this time runs now. */
 const EARLY_MS = 30_000;
 
 export function testCallsTask({ ask, isOurs, wallMs, log }: TestCallsTaskOptions): Task {

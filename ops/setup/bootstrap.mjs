@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { planBuild, runBuild } from './build.mjs';
 import { planCommand } from './command-plan.mjs';
 import { findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
-import { findHostProblem, findRoomProblem, readHostFacts, readRoom } from './host.mjs';
+import { findHostProblem, findResourceProblem, readHostFacts, readResources } from './host.mjs';
 import { findMissingNpmPackages, installNpmPackages } from './npm-packages.mjs';
 import { findNpmWatch } from './npm-parent.mjs';
 import { listNames, SetupProblem } from './problem.mjs';
@@ -26,7 +26,7 @@ import { SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
 
 const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
-/** Gone after a boot, as is whoever held it. */
+/** /run is cleared at boot, when no lock holder can remain either. */
 const LOCK_PATH = '/run/wardline-setup.lock';
 const NPM_CHECK_MS = 500;
 
@@ -39,7 +39,7 @@ function say(line) {
 }
 
 /**
- * Does a step and tells how long it took.
+ * Runs a step and prints its duration.
  * @param {CommandPlan} command
  * @param {() => Promise<{ line: string, hasWorked: boolean }>} action
  */
@@ -47,7 +47,7 @@ async function step(command, action) {
   const startMs = performance.now();
   const { line, hasWorked } = await action();
   const seconds = ((performance.now() - startMs) / 1000).toFixed(1).padStart(6);
-  // Other commands print what programs read, so the steps stay out of the way there.
+  // Other commands write machine-readable output, so their steps go to standard error.
   if (command.tellsSteps) process.stdout.write(`${seconds} s  ${line}\n`);
   else if (hasWorked) say(`${seconds} s  ${line}`);
 }
@@ -71,7 +71,7 @@ async function ensureInstalled(run, command) {
   const npm = findMissingNpmPackages(FOLDER);
   const isFirstInstall = debian.length + npm.length > 0;
   if (command.startsBox || isFirstInstall) {
-    const problem = findRoomProblem({ ...readRoom(['/', FOLDER]), isFirstInstall });
+    const problem = findResourceProblem({ ...readResources(['/', FOLDER]), isFirstInstall });
     if (problem !== undefined) throw new SetupProblem(problem);
   }
   await step(command, async () => {
@@ -111,7 +111,7 @@ async function ensureBuilt(run, command) {
 }
 
 /**
- * What callers hear is not in the repository: it is spoken by a program, and music is computed.
+ * Generates the prompts and music on hold, which are synthesised rather than stored in the repository.
  * @param {Run} run
  * @param {CommandPlan} command
  */
@@ -147,14 +147,15 @@ function stopWithNpm(signals) {
 
 /** @returns {Promise<number>} exit code */
 async function main() {
-  // Services run as users of their own and have to read what is installed and built here.
+  // Services run under their own users and must be able to read what is installed and built here.
   process.umask(0o022);
   const command = planCommand(process.argv.slice(2));
   const problem = findHostProblem(readHostFacts(process, FOLDER), command);
   if (problem !== undefined) throw new SetupProblem(problem);
   const signals = new Signals(() => performance.now());
   signals.listen(process);
-  // Nobody reads any more ("npm start | head"): as when the terminal is closed, and no stack trace of a broken pipe.
+  // The reader is gone ("npm start | head"): treat that like a closed terminal instead of printing an EPIPE stack
+  // trace.
   process.stdout.on('error', () => {
     signals.receive('SIGHUP');
   });

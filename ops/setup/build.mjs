@@ -1,5 +1,5 @@
 /**
- * The build: when it is due, and what of an earlier one must go. A file in dist whose source is gone would still be
+ * Decides when a build is due, and removes stale output. A file in dist whose source is gone would otherwise still be
  * imported, tested and started.
  */
 import { createHash } from 'node:crypto';
@@ -10,9 +10,9 @@ import { SetupProblem } from './problem.mjs';
 
 const OUTPUT = 'dist';
 const STAMP = 'dist/.wardline-build';
-/** With this record tsc writes only what has changed, and would not write again what somebody has deleted. */
+/** With this file tsc writes only changed outputs, and would not restore a deleted one. */
 const COMPILER_RECORD = 'dist/.tsbuildinfo';
-/** Besides the sources, these decide about the result. */
+/** Files other than the sources that affect the build. */
 const SETTINGS = ['tsconfig.json', 'package-lock.json'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
@@ -20,7 +20,7 @@ const SETTINGS = ['tsconfig.json', 'package-lock.json'];
 
 /**
  * @param {readonly SourceFile[]} files
- * @returns {string} changes with any of them
+ * @returns {string} a hash that changes whenever any of the files does
  */
 export function fingerprint(files) {
   const lines = files.map((file) => `${file.path} ${String(file.size)} ${String(file.mtimeMs)}`).sort();
@@ -28,8 +28,8 @@ export function fingerprint(files) {
 }
 
 /**
- * @param {string} source path of a source
- * @returns {string | undefined} the program that the compiler makes of it; none for declarations
+ * @param {string} source path of a source file
+ * @returns {string | undefined} the path of its compiled output; undefined for a declaration file
  */
 export function outputOf(source) {
   if (/\.d\.m?ts$/.test(source)) return undefined;
@@ -62,7 +62,7 @@ function listFiles(folder, prefix = '') {
 
 /**
  * @param {string} folder
- * @returns {string[]} what tsconfig.json includes and does not exclude
+ * @returns {string[]} the source files that tsconfig.json includes and does not exclude
  */
 function listSources(folder) {
   /** @type {unknown} */
@@ -101,7 +101,7 @@ export function planBuild(folder) {
 }
 
 /**
- * Brings dist in order before the compiler runs.
+ * Removes stale files from dist before the compiler runs.
  * @param {string} folder
  * @param {readonly string[]} sources
  */
@@ -110,7 +110,7 @@ export function tidyOutput(folder, sources) {
   fs.rmSync(join(folder, STAMP), { force: true });
   const outputs = listFiles(output);
   for (const path of orphans(outputs, sources)) {
-    // Of the pages, which have a build of their own, the compiler writes what others import; it would not write that again.
+    // The pages have their own build, but tsc emits those that other code imports and would not emit them again.
     const source = path.replace(/js(\.map)?$/, 'ts');
     if (!fs.existsSync(join(folder, source))) fs.rmSync(join(output, path));
   }
@@ -127,7 +127,7 @@ export function tidyOutput(folder, sources) {
  * @param {string} options.logPath
  * @param {(text: string) => void} options.show
  * @returns {Promise<void>}
- * @throws {SetupProblem} when the sources do not compile; what the compiler said has been shown
+ * @throws {SetupProblem} if compilation fails, after the compiler output has been shown
  */
 export async function runBuild({ run, folder, plan, logPath, show }) {
   tidyOutput(folder, plan.sources);

@@ -1,14 +1,14 @@
-/** What a command of this repository runs once everything is installed and built. Pure. */
+/** Maps each command of this repository to the program that runs after installation and build. Pure. */
 import { SetupProblem } from './problem.mjs';
 
 /**
  * @typedef {object} CommandPlan
  * @property {string} name
- * @property {string} main path of the compiled program, from the root of the repository
+ * @property {string} main path of the compiled program, relative to the repository root
  * @property {readonly string[]} args
- * @property {boolean} startsBox false for a command to a box that runs already: it must work on a full disk too
- * @property {boolean} isTest its packages include those that only tests use
- * @property {boolean} tellsSteps true: says what was found in order too; else only what had to be done
+ * @property {boolean} startsBox false for commands to a running lab site, which must also work on a full disk
+ * @property {boolean} isTest whether the test-only packages are needed too
+ * @property {boolean} tellsSteps whether to print every step, or only those that changed something
  */
 
 const TEST_RUNNER = 'dist/test/support/run.js';
@@ -57,7 +57,7 @@ const COMMANDS = {
 };
 
 /**
- * @param {readonly string[]} argv what follows the script's name
+ * @param {readonly string[]} argv the arguments after the script name
  * @returns {CommandPlan}
  * @throws {SetupProblem} for an unknown command
  */

@@ -1,19 +1,22 @@
 /**
- * The Debian packages: which are missing, installing them, and what a failure of apt means.
+ * Finds and installs missing Debian packages, and explains apt failures.
  *
- * Invariants: nothing of the host is removed, replaced or restarted (--no-remove, needrestart suspended), and no
- * daemon that a package brings is running afterwards (quiet-services.mjs).
+ * Invariants: nothing on the host is removed, replaced or restarted (--no-remove, needrestart suspended), and no daemon
+ * of a newly installed package is left running (quiet-services.mjs).
  */
 import { listNames, SetupProblem } from './problem.mjs';
 import { DPKG_ENVIRONMENT, withoutServiceStarts } from './quiet-services.mjs';
 
-/** Recommended packages are not needed: rtpengine's are its recorder and tools, keepalived's the IPVS command. */
+/**
+ * Recommended packages are not needed: they are the recorder and tools for rtpengine, and the IPVS command for
+ * keepalived.
+ */
 const ALWAYS = [
   'rtpengine-daemon',
   'redis-server',
   'keepalived',
   'softhsm2',
-  // For systemd-notify and systemd-socket-activate; it does not become the machine's init by being installed.
+  // Provides systemd-notify and systemd-socket-activate. Installing it does not make it the machine's init.
   'systemd',
   'iproute2',
   'nftables',
@@ -28,7 +31,7 @@ const ALWAYS = [
   'espeak-ng',
   'sox',
 ];
-/** Callers, a softphone that is not ours, a browser, a font that has Chinese, and a directory of people. */
+/** A call generator, a third-party softphone, a browser, a Chinese font and an LDAP server. */
 const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'fonts-wqy-microhei', 'slapd'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
@@ -42,7 +45,7 @@ export function wantedPackages(command) {
 }
 
 /**
- * @param {string} listing what dpkg-query printed: "name status" per line
+ * @param {string} listing dpkg-query output with one "name status" per line
  * @param {readonly string[]} wanted
  * @returns {string[]}
  */
@@ -61,7 +64,7 @@ export function missingPackages(listing, wanted) {
  * @param {readonly string[]} wanted
  */
 export async function findMissingPackages(run, wanted) {
-  // Ends with 1 when it knows nothing of one of them; what it knows of the others is printed all the same.
+  // dpkg-query exits with 1 if a package is unknown, but still lists the others.
   const { output } = await run('dpkg-query', ['-W', '-f', '${Package} ${db:Status-Status}\\n', ...wanted]);
   return missingPackages(output, wanted);
 }
@@ -78,10 +81,10 @@ const APT_NETWORK = [
 ];
 
 /**
- * @param {string} output of apt-get update and apt-get install, in English
+ * @param {string} output English output of apt-get update and apt-get install
  * @param {readonly string[]} missing
  * @param {string} logPath
- * @returns {string} a sentence
+ * @returns {string} a one-sentence explanation with the next step
  */
 export function explainAptFailure(output, missing, logPath) {
   const names = listNames(missing, 30);
@@ -109,7 +112,7 @@ export function explainAptFailure(output, missing, logPath) {
   return `apt-get could not install ${names}: put right what the end of its log says and start again (log: ${logPath}).`;
 }
 
-// explainAptFailure reads English.
+// explainAptFailure matches English messages.
 const APT_ENVIRONMENT = { ...DPKG_ENVIRONMENT, LC_ALL: 'C' };
 const APT_OPTIONS = ['-q', '-y', '-o', 'DPkg::Lock::Timeout=120', '-o', 'Dpkg::Use-Pty=0'];
 const INSTALL_OPTIONS = ['--no-install-recommends', '--no-remove', '-o', 'Dpkg::Options::=--force-confold'];
@@ -126,10 +129,10 @@ const INSTALL_OPTIONS = ['--no-install-recommends', '--no-remove', '-o', 'Dpkg::
 export async function installDebianPackages({ run, missing, logPath, services }) {
   const options = { env: APT_ENVIRONMENT, logPath };
   await withoutServiceStarts({ run, services, packages: missing }, async () => {
-    // A source that cannot be reached is no failure yet: the lists may be there.
+    // An unreachable source is not yet a failure, because the package lists may be cached.
     const update = await run('apt-get', [...APT_OPTIONS, 'update'], options);
     const args = [...APT_OPTIONS, ...INSTALL_OPTIONS, 'install', ...missing];
-    // Stopped halfway, dpkg leaves packages in pieces: a Ctrl-C waits until it has ended.
+    // An interrupted dpkg leaves packages half-installed, so Ctrl-C waits for it to finish.
     const install = await run('apt-get', args, { ...options, finishFirst: true });
     if (install.code !== 0) {
       throw new SetupProblem(explainAptFailure(update.output + install.output, missing, logPath));

@@ -1,18 +1,20 @@
-/** Is this machine one on which a box can run? Facts are read first, the decision is pure. */
+/** Checks whether this host can run a lab site. Host facts are read first; the decision is pure. */
 import * as fs from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 
-/** package.json, engines, which are those of the bundler: the first minor version that will do of these major ones. */
+/** Minimum minor version for each major Node version, from `engines` in package.json, which follows the bundler. */
 const NODE_MINORS = new Map([
   [20, 19],
   [22, 12],
 ]);
 const MEGABYTE = 1_000_000;
-/** Debian packages, npm packages and the build together take 1.1 GB on a minimal Debian 12, and apt
- * keeps what it downloads until it has installed it. */
+/**
+ * Debian packages, npm packages and the build take 1.1 GB on a minimal Debian 12, and apt keeps its downloads until
+ * they are installed.
+ */
 export const FIRST_INSTALL_BYTES = 2000 * MEGABYTE;
 export const WARM_START_BYTES = 300 * MEGABYTE;
-/** Three nodes with their daemons, or the compiler, whichever is larger. */
+/** Enough for three nodes with their daemons or for the compiler, whichever needs more. */
 export const MEMORY_BYTES = 1000 * MEGABYTE;
 /** capabilities(7): network namespaces need both. */
 const CAP_NET_ADMIN = 12n;
@@ -25,13 +27,13 @@ const CAP_SYS_ADMIN = 21n;
  * @property {string} nodeVersion such as 20.19.0
  * @property {number} uid
  * @property {bigint} capabilities the effective set
- * @property {string | undefined} closedFolder on the way to the project, which other users may not enter
+ * @property {string | undefined} closedFolder a folder on the project's path that other users cannot enter
  */
 
 /**
  * @param {HostFacts} facts
  * @param {{ readonly name: string, readonly startsBox: boolean }} command
- * @returns {string | undefined} the first thing that stands in the way, as a sentence
+ * @returns {string | undefined} a message about the first unmet requirement
  */
 export function findHostProblem(facts, command) {
   if (facts.platform !== 'linux' || !facts.hasApt) {
@@ -47,7 +49,7 @@ export function findHostProblem(facts, command) {
   const mayMakeNamespaces = [CAP_NET_ADMIN, CAP_SYS_ADMIN].every(
     (bit) => ((facts.capabilities >> bit) & 1n) === 1n,
   );
-  // "npm test -- unit" is useful without; its system tests say themselves why they cannot run.
+  // "npm test -- unit" works without namespaces, and the system tests report their own requirements.
   if (command.startsBox && command.name !== 'test' && !mayMakeNamespaces) {
     return 'This root may not make network namespaces, as in a container without privileges: start the container with --privileged, or use a machine of its own.';
   }
@@ -61,7 +63,7 @@ export function findHostProblem(facts, command) {
  * @param {{ readonly freeBytes: number, readonly freeAt: string, readonly memoryBytes: number, readonly isFirstInstall: boolean }} room
  * @returns {string | undefined}
  */
-export function findRoomProblem(room) {
+export function findResourceProblem(room) {
   const neededBytes = room.isFirstInstall ? FIRST_INSTALL_BYTES : WARM_START_BYTES;
   if (room.freeBytes < neededBytes) {
     const what = room.isFirstInstall ? 'a first installation' : 'a start';
@@ -79,9 +81,10 @@ function megabytes(bytes) {
 }
 
 /**
- * Root's home is closed on Debian, and a service that cannot read its program ends with a stack trace alone.
+ * Finds a folder that service users cannot enter, such as root's home on Debian. A service that cannot read its program
+ * would exit with only a stack trace.
  * @param {string} folder
- * @returns {string | undefined} the first one on the way up that others may not enter
+ * @returns {string | undefined} the nearest such folder at or above `folder`
  */
 export function findClosedFolder(folder) {
   if ((fs.statSync(folder).mode & 0o001) === 0) return folder;
@@ -91,7 +94,7 @@ export function findClosedFolder(folder) {
 
 /**
  * @param {NodeJS.Process} host
- * @param {string} project its folder
+ * @param {string} project the project folder
  * @returns {HostFacts}
  */
 export function readHostFacts(host, project) {
@@ -116,10 +119,10 @@ export function parseCapabilities(status) {
 }
 
 /**
- * The disk with the least room among those that an installation writes to, and the memory that can be had.
+ * Returns the free space of the fullest disk among `folders`, and the available memory.
  * @param {readonly string[]} folders
  */
-export function readRoom(folders) {
+export function readResources(folders) {
   const disks = folders.map((freeAt) => {
     const { bavail, bsize } = fs.statfsSync(freeAt);
     return { freeAt, freeBytes: bavail * bsize };
@@ -130,7 +133,7 @@ export function readRoom(folders) {
 
 /**
  * @param {string} meminfo text of /proc/meminfo
- * @returns {number} bytes that can be had without swapping; without limit when the kernel does not say
+ * @returns {number} bytes available without swapping; Infinity if the kernel does not report it
  */
 export function parseAvailableMemory(meminfo) {
   const kibibytes = /^MemAvailable:\s*(\d+) kB$/m.exec(meminfo)?.[1];

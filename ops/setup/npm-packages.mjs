@@ -1,24 +1,24 @@
-/** The npm packages: do they match package-lock.json, installing them, and what a failure of npm means. */
+/** Checks the installed npm packages against package-lock.json, installs them, and explains npm failures. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { listNames, SetupProblem } from './problem.mjs';
 
-/** Written last, so that an installation that was cut short is done again. */
+/** Written last, so that an interrupted installation is repeated. */
 const STAMP = 'node_modules/.wardline-lock';
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /**
- * The parts that matter of package-lock.json, and of the copy that npm keeps of what it has really installed.
+ * The relevant fields of package-lock.json, and of npm's record of what it actually installed.
  * @typedef {object} Lockfile
  * @property {Readonly<Record<string, { readonly version?: string, readonly optional?: boolean, readonly dependencies?: Readonly<Record<string, string>>, readonly devDependencies?: Readonly<Record<string, string>> }>>} packages
  */
 
 /**
  * @param {Lockfile} lock package-lock.json
- * @param {Lockfile} installed node_modules/.package-lock.json; packages for other platforms are not in it
+ * @param {Lockfile} installed node_modules/.package-lock.json, which omits packages for other platforms
  * @returns {boolean}
  */
 export function isInstalled(lock, installed) {
@@ -32,7 +32,7 @@ export function isInstalled(lock, installed) {
 
 /**
  * @param {Lockfile} lock
- * @returns {string[]} the names of the packages that package.json asks for
+ * @returns {string[]} the names of the direct dependencies in package.json
  */
 export function directPackages(lock) {
   const root = lock.packages[''] ?? {};
@@ -41,7 +41,7 @@ export function directPackages(lock) {
 
 /**
  * @param {string} lockText
- * @returns {string} changes with the lockfile and with what compiled packages depend on
+ * @returns {string} a stamp that changes with the lockfile, the platform and the native module ABI
  */
 export function lockStamp(lockText) {
   const hash = createHash('sha256').update(lockText).digest('hex');
@@ -52,7 +52,7 @@ export function lockStamp(lockText) {
  * @param {string} path
  * @returns {string | undefined}
  */
-function readIfThere(path) {
+function readIfExists(path) {
   return fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : undefined;
 }
 
@@ -77,11 +77,11 @@ export function findMissingNpmPackages(folder) {
   const absent = direct.filter((name) => !fs.existsSync(join(folder, 'node_modules', name, 'package.json')));
   if (absent.length > 0) return absent;
   const stampPath = join(folder, STAMP);
-  if (readIfThere(stampPath) === lockStamp(lockText)) return [];
-  // Installed by hand: npm's own record says whether it was from this lockfile.
+  if (readIfExists(stampPath) === lockStamp(lockText)) return [];
+  // The packages were installed manually: npm's own record shows whether they match this lockfile.
   const record = fs.existsSync(stampPath)
     ? undefined
-    : readIfThere(join(folder, 'node_modules/.package-lock.json'));
+    : readIfExists(join(folder, 'node_modules/.package-lock.json'));
   if (record === undefined || !isInstalled(lock, parseLockfile(record))) return direct;
   fs.writeFileSync(stampPath, lockStamp(lockText));
   return [];
@@ -91,10 +91,10 @@ const NPM_NETWORK =
   /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET_TIMEOUT|ENOTCACHED|E50[234])\b|network/;
 
 /**
- * @param {string} output of npm ci
+ * @param {string} output output of npm ci
  * @param {readonly string[]} missing
  * @param {string} logPath
- * @returns {string} a sentence
+ * @returns {string} a one-sentence explanation with the next step
  */
 export function explainNpmFailure(output, missing, logPath) {
   const names = listNames(missing);
@@ -131,7 +131,7 @@ export function explainNpmFailure(output, missing, logPath) {
  */
 export async function installNpmPackages({ run, folder, missing, logPath }) {
   fs.rmSync(join(folder, STAMP), { force: true });
-  // The level is said because a "npm test --silent" around us would silence this npm too, and its reasons with it.
+  // Set the log level explicitly, because an enclosing "npm test --silent" would also hide this npm's errors.
   const args = ['ci', '--prefer-offline', '--include=dev', '--no-audit', '--no-fund', '--loglevel=warn'];
   const { code, output } = await run('npm', args, { logPath });
   if (code !== 0) throw new SetupProblem(explainNpmFailure(output, missing, logPath));

@@ -1,24 +1,25 @@
 /**
- * Notices the death of the npm that started us. A killed npm tells nobody, and the box would run on with nobody to
- * press Ctrl-C. npm may run us through a shell, which survives it: so the link that is watched is the one at npm.
+ * Detects the exit of the parent npm process. A killed npm sends no signal, so the lab site would keep running with no
+ * way to press Ctrl-C. npm may start this process through a shell that survives it, so the check watches the parent PID
+ * of npm's direct child.
  */
 import * as fs from 'node:fs';
 import process from 'node:process';
 
-/** npm, perhaps a shell, we. */
+/** Covers npm, an optional shell and this process. */
 const GENERATIONS_MAX = 3;
 
 /**
- * What is read of /proc, injected for tests.
+ * Access to /proc, injected for tests.
  * @typedef {object} Processes
- * @property {(pid: number) => number | undefined} parentOf undefined when there is no such process
+ * @property {(pid: number) => number | undefined} parentOf undefined if there is no such process
  * @property {(pid: number) => string} titleOf
  */
 
 /**
  * @param {Processes} processes
  * @param {number} pid
- * @returns {{ readonly child: number, readonly npm: number } | undefined} npm and its child among our ancestors
+ * @returns {{ readonly child: number, readonly npm: number } | undefined} the npm ancestor and its direct child
  */
 export function findNpm(processes, pid) {
   let child = pid;
@@ -35,7 +36,7 @@ export function findNpm(processes, pid) {
 const REAL = {
   parentOf: (pid) => {
     try {
-      // proc(5): "pid (comm) state ppid ..."; comm may hold spaces and parentheses, so count from its end.
+      // proc(5): "pid (comm) state ppid ...". comm may contain spaces and parentheses, so count from its end.
       const stat = fs.readFileSync(`/proc/${String(pid)}/stat`, 'utf8');
       return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
     } catch {
@@ -52,7 +53,7 @@ const REAL = {
 };
 
 /**
- * @returns {(() => boolean) | undefined} asks whether npm has died; undefined when it was not npm that started us
+ * @returns {(() => boolean) | undefined} a check whether npm has exited; undefined if npm did not start this process
  */
 export function findNpmWatch() {
   const link = findNpm(REAL, process.pid);

@@ -1,4 +1,4 @@
-/** The pages of the panel: made by Vite when they are not there, or when their sources have changed since. */
+/** Builds the panel's pages with Vite if they are missing or their sources have changed. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { SetupProblem } from './problem.mjs';
 
 const OUTPUT = 'artefacts/panel';
 const STAMP = `${OUTPUT}/.made`;
-/** What decides about the result: the pages import types from everywhere, and programs from these alone. */
+/** Inputs of the build. The pages import types from anywhere, but code only from these folders. */
 const FOLDERS = [
   'web-admin/ui',
   'web-admin/features',
@@ -23,7 +23,7 @@ const FILES = ['package-lock.json', 'vite.config.mjs'];
 
 /**
  * @param {string} folder
- * @returns {string[]} paths of all files below
+ * @returns {string[]} paths of all files in the folder, recursively
  */
 function filesBelow(folder) {
   return fs.readdirSync(folder, { withFileTypes: true, recursive: true }).flatMap((entry) => {
@@ -32,8 +32,8 @@ function filesBelow(folder) {
 }
 
 /**
- * @param {string} folder of the repository
- * @returns {string} changes with any source
+ * @param {string} folder root of the repository
+ * @returns {string} a hash that changes with any source
  */
 export function pagesFingerprint(folder) {
   const paths = [
@@ -49,7 +49,8 @@ export function pagesFingerprint(folder) {
 }
 
 /**
- * Once here, and not at each request on a node that has calls: a tenth of the bytes go to a desk behind a slow line.
+ * Compresses the assets at build time, so that a node handling calls need not do it per request. Compression cuts the
+ * transfer to a tenth, which matters on slow links.
  * @param {string} folder
  */
 function compressAll(folder) {
@@ -65,7 +66,7 @@ function compressAll(folder) {
  * @param {Run} setup.run
  * @param {string} setup.folder
  * @param {string} setup.logPath
- * @returns {Promise<boolean>} whether there was anything to make
+ * @returns {Promise<boolean>} whether the pages were rebuilt
  * @throws {SetupProblem}
  */
 export async function makePages({ run, folder, logPath }) {

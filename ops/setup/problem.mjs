@@ -1,13 +1,13 @@
 /**
- * What the set-up says when it cannot go on. Plain JavaScript, as everything in this folder: it runs before
- * TypeScript is installed, and its syntax is such that an older Node still gets as far as saying that it is old.
+ * Errors that stop the set-up. Like all of this folder it is plain JavaScript, because it runs before TypeScript is
+ * installed, and its syntax lets an older Node get far enough to report that it is too old.
  */
 
-/** A refusal: one sentence that says what is wrong and what to do. */
+/** A set-up failure, with a one-sentence message that states the problem and the fix. */
 export class SetupProblem extends Error {
   /**
    * @param {string} sentence
-   * @param {number} [exitCode] 2: the machine is not ready; 1: the sources are not
+   * @param {number} [exitCode] 2 for a problem with the host, 1 for a problem with the sources
    */
   constructor(sentence, exitCode = 2) {
     super(sentence);
@@ -18,7 +18,7 @@ export class SetupProblem extends Error {
 
 /**
  * @param {readonly string[]} names
- * @param {number} [most] how many are named
+ * @param {number} [most] maximum number of names to list
  * @returns {string} "a", "a and b", "a, b and 5 more"
  */
 export function listNames(names, most = 4) {

@@ -1,4 +1,4 @@
-/** The programs of a node, bundled out of what the compiler has made when that is new (rolldown.config.mjs). */
+/** Bundles the programs of a node from the compiler output whenever that has changed (rolldown.config.mjs). */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -13,9 +13,9 @@ const CONFIG = 'rolldown.config.mjs';
  * @param {object} setup
  * @param {Run} setup.run
  * @param {string} setup.folder
- * @param {string} setup.built changes with every source (build.mjs)
+ * @param {string} setup.built fingerprint of the sources (build.mjs)
  * @param {string} setup.logPath
- * @returns {Promise<boolean>} whether there was anything to make
+ * @returns {Promise<boolean>} whether the programs were bundled again
  * @throws {SetupProblem}
  */
 export async function makePrograms({ run, folder, built, logPath }) {

@@ -1,4 +1,4 @@
-/** The prompts: spoken by espeak-ng when they are not there, or when their texts have changed since. */
+/** Generates the prompts with espeak-ng if they are missing or their texts have changed. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { SetupProblem } from './problem.mjs';
 const OUTPUT = 'artefacts/prompts';
 const PROGRAM = 'dist/ops/prompts/make-prompts-main.js';
 const STAMP = `${OUTPUT}/.made`;
-/** What decides about the result. */
+/** The files that affect the generated prompts. */
 const SOURCES = [
   'ops/prompts/prompt-catalogue.ts',
   'ops/prompts/melody.ts',
@@ -24,7 +24,7 @@ const SOURCES = [
  * @param {Run} setup.run
  * @param {string} setup.folder
  * @param {string} setup.logPath
- * @returns {Promise<boolean>} whether there was anything to make
+ * @returns {Promise<boolean>} whether the prompts were regenerated
  */
 export async function makePrompts({ run, folder, logPath }) {
   const hash = createHash('sha256');

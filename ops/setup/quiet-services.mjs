@@ -1,51 +1,51 @@
 /**
- * Debian starts a daemon as soon as its package is installed, and again at every boot. A machine on which somebody
- * tries Wardline must not find a Redis or a VRRP speaker running afterwards.
+ * Keeps the daemons of newly installed packages from running. Debian starts a daemon on installation and at every boot,
+ * but trying Wardline must not leave Redis or a VRRP daemon running on the host.
  *
- * - While packages are installed, /usr/sbin/policy-rc.d forbids starts (exit 101, invoke-rc.d(8)). A policy that is
- *   there already belongs to somebody else and is left alone.
- * - Then what came new is disabled, so that the next boot does not start it either. Packages that were installed
- *   before are never touched: somebody may be using them.
+ * - During installation, /usr/sbin/policy-rc.d forbids starts (exit 101, invoke-rc.d(8)). An existing policy from
+ *   another source is left unchanged.
+ * - Afterwards the new daemons are disabled, so that the next boot does not start them either. Previously installed
+ *   packages are never touched, because they may be in use.
  */
 import * as fs from 'node:fs';
 
 const POLICY_PATH = '/usr/sbin/policy-rc.d';
-/** Recognises a policy that a killed installation left behind. */
+/** Identifies a policy that a killed installation left behind. */
 const MARKER = '# Made by the set-up of Wardline for the time of one installation.';
 const PACKAGES_LINE = '# It installs: ';
 
-/** Asks nothing, and does not let needrestart restart services of the host. */
+/** Suppresses prompts and keeps needrestart from restarting host services. */
 export const DPKG_ENVIRONMENT = { DEBIAN_FRONTEND: 'noninteractive', NEEDRESTART_SUSPEND: '1' };
 
-/** Packages that bring a daemon; its unit and its init script have the package's name. */
+/** Packages that include a daemon, whose unit and init script have the package's name. */
 const DAEMON_PACKAGES = ['rtpengine-daemon', 'redis-server', 'keepalived', 'slapd'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /**
- * What is touched of the machine, injected for tests.
+ * Access to the host, injected for tests.
  * @typedef {object} ServiceHost
- * @property {boolean} hasSystemd systemd is the running init, not only installed
+ * @property {boolean} hasSystemd whether systemd is the running init, not merely installed
  * @property {() => string | undefined} readPolicy
  * @property {(text: string) => void} writePolicy
  * @property {() => void} removePolicy
  */
 
 /**
- * @param {string | undefined} existing text of the policy that is there
+ * @param {string | undefined} existing text of the current policy
  * @returns {'ours' | 'foreign' | 'none'}
  */
-export function whosePolicy(existing) {
+export function classifyPolicy(existing) {
   if (existing === undefined) return 'none';
   return existing.includes(MARKER) ? 'ours' : 'foreign';
 }
 
 /**
  * @param {object} situation
- * @param {readonly string[]} situation.packages those that were not installed before
+ * @param {readonly string[]} situation.packages the newly installed packages
  * @param {boolean} situation.hasSystemd
- * @param {boolean} situation.isPolicyForeign a foreign policy may have let daemons start
- * @returns {string[][]} commands that leave no new daemon running, now and after the next boot
+ * @param {boolean} situation.isPolicyForeign a foreign policy may have allowed daemons to start
+ * @returns {string[][]} commands that stop the new daemons and disable them for the next boot
  */
 export function planQuietCommands({ packages, hasSystemd, isPolicyForeign }) {
   return DAEMON_PACKAGES.filter((name) => packages.includes(name)).flatMap((name) => {
@@ -56,7 +56,7 @@ export function planQuietCommands({ packages, hasSystemd, isPolicyForeign }) {
 }
 
 /**
- * @param {readonly string[]} packages kept in it, so that the set-up that follows a killed one knows what was new
+ * @param {readonly string[]} packages recorded in the policy, so that the next set-up can finish a killed installation
  * @returns {string}
  */
 export function policyText(packages) {
@@ -73,12 +73,12 @@ export function packagesOfPolicy(policy) {
 }
 
 /**
- * Does what an installation that was killed, perhaps with the whole machine, could no longer do.
+ * Completes an installation that was killed, possibly by a power cut.
  * @param {{ readonly run: Run, readonly services: ServiceHost, readonly logPath: string }} situation
  */
 export async function finishKilledInstall({ run, services, logPath }) {
   const policy = services.readPolicy();
-  if (policy === undefined || whosePolicy(policy) !== 'ours') return;
+  if (policy === undefined || classifyPolicy(policy) !== 'ours') return;
   await run('dpkg', ['--configure', '-a'], { env: DPKG_ENVIRONMENT, logPath, finishFirst: true });
   await leaveQuiet(run, {
     packages: packagesOfPolicy(policy),
@@ -93,19 +93,19 @@ export async function finishKilledInstall({ run, services, logPath }) {
  * @param {Parameters<typeof planQuietCommands>[0]} situation
  */
 async function leaveQuiet(run, situation) {
-  // Refused where the package did not get as far as its unit: there is nothing to disable then.
+  // The command fails if the package's unit was never installed; there is nothing to disable in that case.
   for (const [command = '', ...args] of planQuietCommands(situation)) {
     await run(command, args, { finishFirst: true, alsoWhenStopped: true });
   }
 }
 
 /**
- * Runs `install` while no daemon may start, and leaves none of the new ones enabled, also when it fails halfway.
+ * Runs `install` with daemon starts forbidden, then disables the new daemons, even if it failed halfway.
  * @param {{ readonly run: Run, readonly services: ServiceHost, readonly packages: readonly string[] }} situation
  * @param {() => Promise<void>} install
  */
 export async function withoutServiceStarts({ run, services, packages }, install) {
-  const isPolicyForeign = whosePolicy(services.readPolicy()) === 'foreign';
+  const isPolicyForeign = classifyPolicy(services.readPolicy()) === 'foreign';
   if (!isPolicyForeign) services.writePolicy(policyText(packages));
   try {
     await install();

@@ -1,4 +1,4 @@
-/** Runs other programs: quietly with a log during the set-up, and at last the command itself in the foreground. */
+/** Runs child processes: set-up steps silently with a log, and finally the command itself in the foreground. */
 import { spawn } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -11,13 +11,14 @@ import { exitCodeOf } from './signals.mjs';
 /**
  * @typedef {object} RunOptions
  * @property {Readonly<Record<string, string>>} [env] added to the environment
- * @property {string} [logPath] what it prints is appended there
- * @property {boolean} [finishFirst] a first signal waits until it has ended; default: it is passed on at once
- * @property {boolean} [alsoWhenStopped] it belongs to the tidying up after a signal
+ * @property {string} [logPath] file that the output is appended to
+ * @property {boolean} [finishFirst] lets the program finish after the first signal; by default signals are forwarded at
+ *   once
+ * @property {boolean} [alsoWhenStopped] runs even after a signal, as part of the cleanup
  */
 
 /**
- * Never rejects because of how the program ends; a program that does not exist ends with 127.
+ * Runs a program. Never rejects because of its exit status; a missing program yields 127.
  * @typedef {(command: string, args: readonly string[], options?: RunOptions) => Promise<{ code: number, output: string }>} Run
  */
 
@@ -26,10 +27,10 @@ import { exitCodeOf } from './signals.mjs';
  * @param {Signals} setup.signals
  * @param {string} setup.folder
  * @param {NodeJS.ProcessEnv} setup.env
- * @param {() => number | undefined} setup.lockFd inherited by every program, so that a set-up that is killed is not followed by
- *   another one while its apt is still running
+ * @param {() => number | undefined} setup.lockFd inherited by every child, so that no new set-up starts while the apt
+ *   of a killed one is still running
  * @param {(line: string) => void} setup.report
- * @returns {Run} throws Stopped after a signal
+ * @returns {Run} a runner that throws Stopped after a signal
  */
 export function createRun({ signals, folder, env, lockFd, report }) {
   return async (command, args, options = {}) => {
@@ -55,7 +56,7 @@ export function createRun({ signals, folder, env, lockFd, report }) {
 }
 
 /**
- * Where a program prints to, and what it has printed.
+ * Captures a program's output.
  * @typedef {object} Printed
  * @property {number | 'pipe'} target
  * @property {(child: ChildProcess) => void} started
@@ -79,8 +80,8 @@ function openPipe() {
 }
 
 /**
- * The program writes to the file itself: a pipe would break when the set-up is killed, and apt with it, halfway
- * through a package.
+ * Lets the program write directly to a log file. A pipe would break if the set-up were killed, and take apt down
+ * halfway through a package.
  * @param {string} path
  * @param {string} heading
  * @returns {Printed}
@@ -128,7 +129,7 @@ function killGroup(child, signal) {
   try {
     process.kill(-child.pid, signal);
   } catch {
-    // It has just ended by itself.
+    // The process group has already exited.
   }
 }
 
@@ -148,8 +149,8 @@ function ended(child) {
 }
 
 /**
- * Runs a compiled program in the foreground until it ends. It has a session of its own (signals.mjs), and the kernel
- * sends it SIGTERM when the set-up is killed without having been able to say so.
+ * Runs a compiled program in the foreground until it exits. It gets its own session (signals.mjs), and the kernel sends
+ * it SIGTERM if the set-up is killed before it can forward a signal.
  * @param {{ readonly signals: Signals, readonly folder: string, readonly main: string, readonly args: readonly string[] }} program
  * @returns {Promise<number>} the exit code
  */

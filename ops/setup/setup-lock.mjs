@@ -1,13 +1,13 @@
 /**
- * One set-up at a time on a machine, whatever folder it is in: apt and the policy for services are the machine's.
- * The lock is the kernel's (flock), on an open file that every program we run inherits as its descriptor 3: it ends
- * with the last of them, so there is never a stale one, and an apt whose set-up was killed still holds it.
+ * Allows one set-up at a time per host, across all checkouts, because apt and the service policy are host-wide. It is a
+ * kernel lock (flock) on an open file that every child inherits as descriptor 3. It is released when the last of them
+ * exits, so it is never stale, and the apt of a killed set-up still holds it.
  */
 import * as fs from 'node:fs';
 import { SetupProblem } from './problem.mjs';
 
-const PATIENCE_SECONDS = 900;
-/** flock(1) locks the open file behind its descriptor 3; the lock stays when flock itself has ended. */
+const LOCK_TIMEOUT_SECONDS = 900;
+/** flock(1) locks the open file behind its descriptor 3; the lock persists after flock exits. */
 const LOCK_DESCRIPTOR = '3';
 
 /** @typedef {import('./runner.mjs').Run} Run */
@@ -22,21 +22,21 @@ export class SetupLock {
     this.#path = path;
   }
 
-  /** What programs inherit. */
+  /** The descriptor that child processes inherit. */
   get fd() {
     return this.#fd;
   }
 
   /**
-   * @param {Run} run hands `fd` on
+   * @param {Run} run must pass `fd` on to its children
    * @param {(line: string) => void} report
-   * @throws {SetupProblem} when another set-up does not end
+   * @throws {SetupProblem} if another set-up does not finish in time
    */
   async take(run, report) {
     this.#fd = fs.openSync(this.#path, 'w', 0o600);
     if (await tryLock(run, 0)) return;
     report('waiting for another set-up on this machine to end');
-    if (await tryLock(run, PATIENCE_SECONDS)) return;
+    if (await tryLock(run, LOCK_TIMEOUT_SECONDS)) return;
     this.release();
     throw new SetupProblem(
       'Another set-up of Wardline on this machine does not end: end it and start again.',

@@ -1,15 +1,16 @@
 /**
- * In Node 20 each object that is made as `{ ...some, more }` gets a hidden class of its own. Making it takes twenty times as long,
- * and every function that reads it misses its inline caches (docs/adr/0046). A literal that begins with anything else has neither
- * fault.
+ * Works around a Node 20 slowdown: each object created as `{ ...some, more }` gets its own hidden class. Creating it
+ * takes twenty times as long, and every function that reads it misses its inline caches (docs/adr/0046). A literal that
+ * begins with anything else has neither problem.
  */
 
 /** @typedef {{ readonly type?: string, readonly start: number, readonly properties?: readonly SyntaxNode[] }} SyntaxNode */
 
 /**
  * @param {string} code JavaScript
- * @param {object} tree of it (ESTree), with positions
- * @returns {string} which does the same, line for line: spreading `null` adds nothing (ECMA-262, CopyDataProperties)
+ * @param {object} tree its ESTree syntax tree, with positions
+ * @returns {string} equivalent code with the same line numbers; spreading `null` adds nothing (ECMA-262,
+ *   CopyDataProperties)
  */
 export function shareShapes(code, tree) {
   const starts = [0];

@@ -1,7 +1,7 @@
 /**
- * Who receives Ctrl-C. Everything that the set-up starts has a session of its own, so a signal of the terminal
- * reaches the set-up only, and the set-up alone decides what its child is told. npm passes on what the terminal
- * has already delivered: the second of two equal signals within a moment is the same one.
+ * Handles Ctrl-C and other signals. Every child runs in its own session, so a terminal signal reaches only the set-up,
+ * which decides what to forward. npm forwards signals that the terminal has already delivered, so two equal signals in
+ * quick succession count as one.
  */
 import { constants } from 'node:os';
 
@@ -54,7 +54,7 @@ export class Signals {
     this.onSignal(signal);
   }
 
-  /** @throws {Stopped} when a signal has arrived */
+  /** @throws {Stopped} if a signal has arrived */
   throwIfStopped() {
     if (this.first !== undefined) throw new Stopped(this.first);
   }

@@ -1,5 +1,8 @@
-/** A carrier that wants to be registered with: it asks for the password each time, and remembers from where. */
-import { isRightAnswer, type Challenge, type Credentials } from './digest.js';
+/**
+ * Registrar of a simulated carrier. It challenges every REGISTER without credentials and records the source of each
+ * registration.
+ */
+import { isValidAuthorization, type Challenge, type Credentials } from './digest.js';
 import { headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 
@@ -35,7 +38,7 @@ export class CarrierRegistrar {
       const challenge = `Digest realm="${realm}", nonce="${nonce}", algorithm=MD5, qop="auth"`;
       return { status: 401, headers: [['WWW-Authenticate', challenge]] };
     }
-    if (!isRightAnswer(given, this.#challenge, this.#credentials, request.method))
+    if (!isValidAuthorization(given, this.#challenge, this.#credentials, request.method))
       return { status: 403, headers: [] };
     const contact = /<([^>]+)>/.exec(headerOf(request, 'contact'))?.[1] ?? '';
     const [cseq, sipCallId] = [headerOf(request, 'cseq'), headerOf(request, 'call-id')];

@@ -1,11 +1,11 @@
-/** Requests and responses of one dialog: numbered, sent where the other side is, proven when asked, acknowledged. */
-import { cseqOf, placeOf, type HeaderLines, type SipMessage } from './sip-text.js';
+/** Sends the requests and responses of one dialog, handling CSeq, next hop, digest authentication and ACK. */
+import { cseqOf, endpointOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 import type { UaDialog } from './ua-dialog.js';
 import type { UserAgent } from './user-agent.js';
 
 export const SDP_HEADER: HeaderLines = [['Content-Type', 'application/sdp']];
-/** A challenge, and once more when the nonce was too old. */
+/** One challenge, plus one for a stale nonce. */
 const CHALLENGES_MAX = 2;
 
 export interface ExchangeRequest {
@@ -17,11 +17,11 @@ export interface ExchangeRequest {
 
 export class DialogExchange {
   readonly dialog: UaDialog;
-  /** Where the other side was heard last. */
+  /** Source of the peer's most recent message. */
   peer: HostPort;
   readonly #agent: UserAgent;
   readonly #acks = new Map<number, string>();
-  /** Branch of the INVITE that was sent last, for its CANCEL. */
+  /** Branch of the last INVITE sent, needed for its CANCEL. */
   inviteBranch = '';
 
   constructor(agent: UserAgent, dialog: UaDialog, peer: HostPort) {
@@ -30,19 +30,25 @@ export class DialogExchange {
     this.peer = peer;
   }
 
-  /** Over a stream to the Contact: the connection by which somebody came may be gone, and nobody listens at its end. */
+  /**
+   * The next hop. TCP and TLS use the Contact, because the peer's connection may be closed and nothing listens on its
+   * source port.
+   */
   get #next(): HostPort {
     const isStream = this.#agent.options.protocol !== 'udp';
-    return (isStream ? placeOf(this.dialog.target) : undefined) ?? this.peer;
+    return (isStream ? endpointOf(this.dialog.target) : undefined) ?? this.peer;
   }
 
-  /** @param mayProve false: a challenge is an answer like any other */
-  request(request: ExchangeRequest, mayProve: () => boolean = () => true): void {
-    this.#send(request, mayProve, [], 0);
+  /**
+   * Sends a request and answers digest challenges.
+   * @param mayAuthenticate If it returns false, a challenge is passed on like any other response.
+   */
+  request(request: ExchangeRequest, mayAuthenticate: () => boolean = () => true): void {
+    this.#send(request, mayAuthenticate, [], 0);
   }
 
-  /** @returns the final status; a 408 of our own when there was none */
-  ask(method: string, headers: HeaderLines = [], body = ''): Promise<number> {
+  /** Sends a request and resolves to its final status, or to a local 408 on timeout. */
+  requestStatus(method: string, headers: HeaderLines = [], body = ''): Promise<number> {
     return new Promise((resolve) => {
       const onResponse = ({ status }: SipMessage): void => {
         if (status >= 200) resolve(status);
@@ -56,8 +62,9 @@ export class DialogExchange {
   }
 
   /**
-   * @param response a 2xx to an INVITE: the ACK has its number, whatever was sent since (RFC 3261 13.2.2.4)
-   * @param sdp the answer to an offer in the response
+   * Acknowledges a 2xx response to an INVITE.
+   * @param response The ACK uses its CSeq number, regardless of later requests (RFC 3261 13.2.2.4).
+   * @param sdp The answer to an offer in the response.
    */
   ack(response: SipMessage, sdp = ''): void {
     const { number } = cseqOf(response);
@@ -65,8 +72,8 @@ export class DialogExchange {
     this.#acks.set(number, this.#agent.transactions.ack(this.dialog.target, headers, this.#next, sdp));
   }
 
-  /** A 2xx that came again: its ACK was lost. */
-  ackAgain(response: SipMessage): void {
+  /** Resends the ACK for a retransmitted 2xx. */
+  resendAck(response: SipMessage): void {
     const ack = this.#acks.get(cseqOf(response).number);
     if (ack !== undefined && response.status >= 200 && response.status < 300)
       this.#agent.send(ack, this.#next);
@@ -77,7 +84,10 @@ export class DialogExchange {
     this.#agent.respond(request, from, status, this.dialog.localTag, more, sdp);
   }
 
-  /** @param onNoAck nobody has heard it */
+  /**
+   * Retransmits a response until its ACK arrives.
+   * @param onNoAck Called if no ACK arrives.
+   */
   respondUntilAck(
     request: SipMessage,
     from: HostPort,
@@ -91,7 +101,7 @@ export class DialogExchange {
 
   #send(
     request: ExchangeRequest,
-    mayProve: () => boolean,
+    mayAuthenticate: () => boolean,
     authorization: HeaderLines,
     challenges: number,
   ): void {
@@ -105,10 +115,10 @@ export class DialogExchange {
       headers: [...this.dialog.nextHeaders(method), ...headers, ...authorization],
       onResponse: (response) => {
         const proof =
-          challenges < CHALLENGES_MAX && mayProve()
+          challenges < CHALLENGES_MAX && mayAuthenticate()
             ? this.#agent.authorize(response, method, uri, challenges)
             : [];
-        if (proof.length > 0) this.#send(request, mayProve, proof, challenges + 1);
+        if (proof.length > 0) this.#send(request, mayAuthenticate, proof, challenges + 1);
         else onResponse?.(response);
       },
     });

@@ -1,4 +1,4 @@
-/** The client's side of digest authentication (RFC 7616, RFC 8760): SHA-256 if it is offered, else MD5. Pure. */
+/** Client side of digest authentication (RFC 7616, RFC 8760). Uses SHA-256 if offered, otherwise MD5. Pure. */
 import { createHash } from 'node:crypto';
 
 export interface Credentials {
@@ -12,7 +12,7 @@ export interface Challenge {
   readonly algorithm: 'SHA-256' | 'MD5';
   readonly opaque: string | undefined;
   readonly hasQop: boolean;
-  /** The nonce was too old, not the password wrong. */
+  /** Whether the nonce had expired, as opposed to the password being wrong. */
   readonly isStale: boolean;
 }
 
@@ -35,13 +35,16 @@ function readChallenge(value: string): Challenge | undefined {
   };
 }
 
-/** @param values of WWW-Authenticate or Proxy-Authenticate */
+/**
+ * Picks a supported challenge, preferring SHA-256.
+ * @param values Values of WWW-Authenticate or Proxy-Authenticate.
+ */
 export function chooseChallenge(values: readonly string[]): Challenge | undefined {
   const known = values.flatMap((value) => readChallenge(value) ?? []);
   return known.find(({ algorithm }) => algorithm === 'SHA-256') ?? known[0];
 }
 
-/** @returns the value of Authorization */
+/** Returns the Authorization header value for a challenge. */
 export function answerChallenge(
   { realm, nonce, algorithm, opaque, hasQop }: Challenge,
   { username, password }: Credentials,
@@ -71,8 +74,8 @@ export function answerChallenge(
   return `Digest ${parts.join(', ')}`;
 }
 
-/** @param value of Authorization @returns whether it answers the challenge with these credentials */
-export function isRightAnswer(
+/** Checks whether an Authorization header value answers the challenge with these credentials. */
+export function isValidAuthorization(
   value: string,
   challenge: Challenge,
   credentials: Credentials,

@@ -1,9 +1,9 @@
-/** The user agents of one process, and what each order does to them. */
+/** Hosts the user agents of one process and executes commands on them. */
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Rng } from '../../cluster/base/rng.js';
 import { MediaTicker } from './media-ticker.js';
 import type { CallReport, UaCall } from './ua-call.js';
-import type { AgentOrder, CallOrder, Totals, UaEvent, UaOrder } from './ua-commands.js';
+import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from './ua-commands.js';
 import { subscribe } from './ua-subscription.js';
 import { UserAgent } from './user-agent.js';
 
@@ -14,20 +14,20 @@ export interface HostedAgentsOptions {
 }
 
 type Handlers = {
-  readonly [Do in UaOrder['do']]: (order: UaOrder & { readonly do: Do }) => unknown;
+  readonly [Do in UaCommand['do']]: (command: UaCommand & { readonly do: Do }) => unknown;
 };
 
 const DEFAULT_HZ = 440;
 const EXPIRES_SECONDS = 120;
-/** A key lasts 160 ms with its end. */
-const KEY_EVERY_MS = 300;
+/** A DTMF digit lasts 160 ms including its end packets. */
+const DTMF_INTERVAL_MS = 300;
 
 export class HostedAgents {
   readonly #options: HostedAgentsOptions;
   readonly #ticker: MediaTicker;
   readonly #agents = new Map<string, UserAgent>();
   readonly #handlers: Handlers = {
-    open: (order) => this.#open(order),
+    open: (command) => this.#open(command),
     close: ({ agent: name }) => {
       this.#getAgent(name).close();
       this.#agents.delete(name);
@@ -39,7 +39,7 @@ export class HostedAgents {
     policy: ({ agent, policy }) => {
       this.#getAgent(agent).policy = policy;
     },
-    call: async (order) => (await this.#getAgent(order.agent).call(outgoing(order))).id,
+    call: async (command) => (await this.#getAgent(command.agent).call(outgoing(command))).id,
     calls: ({ agent }) => this.#getAgent(agent).reports(),
     allCalls: () => this.#reports(),
     totals: () => sumUp(this.#reports()),
@@ -58,7 +58,7 @@ export class HostedAgents {
     reinvite: ({ call }) => this.#getCall(call).reinvite(),
     refer: ({ call, to, replaced }) =>
       this.#getCall(call).refer(to, replaced === undefined ? undefined : this.#getCall(replaced)),
-    ask: ({ call, method, headers, body }) => this.#getCall(call).ask(method, headers, body),
+    ask: ({ call, method, headers, body }) => this.#getCall(call).request(method, headers, body),
     press: ({ call, keys }) => this.#press(this.#getCall(call), keys),
     reset: ({ call }) => {
       this.#getCall(call).rtp.reset();
@@ -80,17 +80,20 @@ export class HostedAgents {
     this.#agents.clear();
   }
 
-  /** @returns what ua-commands.ts says @throws why it cannot be done */
-  async obey(order: UaOrder): Promise<unknown> {
-    if (!Object.hasOwn(this.#handlers, order.do)) throw new Error(`there is no order "${order.do}"`);
-    const handle = this.#handlers[order.do] as (order: UaOrder) => unknown;
-    return await handle(order);
+  /**
+   * Executes a command and returns the result documented in ua-orders.ts.
+   * @throws Error if the command cannot be executed.
+   */
+  async execute(command: UaCommand): Promise<unknown> {
+    if (!Object.hasOwn(this.#handlers, command.do)) throw new Error(`there is no order "${command.do}"`);
+    const handle = this.#handlers[command.do] as (command: UaCommand) => unknown;
+    return await handle(command);
   }
 
-  async #open(order: AgentOrder): Promise<unknown> {
-    const { agent: name } = order;
+  async #open(command: OpenUaCommand): Promise<unknown> {
+    const { agent: name } = command;
     if (this.#agents.has(name)) throw new Error(`there is an agent "${name}" already`);
-    const agent = new UserAgent({ ...agentOptions(order), ...this.#options, ticker: this.#ticker });
+    const agent = new UserAgent({ ...agentOptions(command), ...this.#options, ticker: this.#ticker });
     this.#agents.set(name, agent);
     try {
       await agent.open();
@@ -104,7 +107,7 @@ export class HostedAgents {
   async #press(call: UaCall, keys: string): Promise<void> {
     for (const key of keys) {
       call.rtp.press(key);
-      await this.#options.clock.sleep(KEY_EVERY_MS);
+      await this.#options.clock.sleep(DTMF_INTERVAL_MS);
     }
   }
 
@@ -127,7 +130,7 @@ export class HostedAgents {
   }
 }
 
-function agentOptions({ agent: name, user = name, password, ...order }: AgentOrder) {
+function agentOptions({ agent: name, user = name, password, ...command }: OpenUaCommand) {
   const defaults = {
     port: 0,
     protocol: 'udp' as const,
@@ -146,7 +149,7 @@ function agentOptions({ agent: name, user = name, password, ...order }: AgentOrd
     policy: { kind: 'ring' } as const,
   };
   const credentials = password === undefined ? undefined : { username: user, password };
-  return { ...defaults, ...order, name, user, credentials };
+  return { ...defaults, ...command, name, user, credentials };
 }
 
 function inviteOf({ id, invite }: UaCall): object {
@@ -154,14 +157,14 @@ function inviteOf({ id, invite }: UaCall): object {
   return { ...invite, headers: Object.fromEntries(invite.headers) };
 }
 
-function outgoing({ to, from, dialled, headers, rtpEvery, isLateOffer, hangUpAfterMs }: CallOrder) {
+function outgoing({ to, from, dialled, headers, rtpEvery, isDelayedOffer, hangUpAfterMs }: CallCommand) {
   return {
     to,
     ...(from === undefined ? {} : { from }),
     ...(dialled === undefined ? {} : { dialled }),
     ...(headers === undefined ? {} : { headers }),
     ...(rtpEvery === undefined ? {} : { rtpEvery }),
-    ...(isLateOffer === undefined ? {} : { isLateOffer }),
+    ...(isDelayedOffer === undefined ? {} : { isDelayedOffer }),
     ...(hangUpAfterMs === undefined ? {} : { hangUpAfterMs }),
   };
 }
@@ -172,7 +175,7 @@ function countBy(names: readonly string[]): Readonly<Record<string, number>> {
   return counts;
 }
 
-/** Pure. */
+/** Aggregates call reports into totals. Pure. */
 export function sumUp(reports: readonly CallReport[]): Totals {
   const sum = (of: (report: CallReport) => number): number =>
     reports.reduce((total, one) => total + of(one), 0);

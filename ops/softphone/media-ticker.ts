@@ -1,8 +1,10 @@
-/** One timer for all streams of a process: at 200 calls, a timer for each would cost more than their packets. */
+/**
+ * One timer for all streams of a process. At 200 calls, one timer per stream would cost more than sending the packets.
+ */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 
 const TICK_MS = 20;
-/** Longer standstills (a process that was stopped) are not made up for: nobody would send that burst. */
+/** Longer stalls, such as a stopped process, are not caught up, because no real phone would send such a burst. */
 const BEHIND_MS_MAX = 400;
 
 export interface Ticking {
@@ -33,7 +35,7 @@ export class MediaTicker {
     this.#timer = undefined;
   }
 
-  /** Keeps time by the clock, not by the number of ticks: a late one is made up for at once. */
+  /** Schedules by the clock rather than by tick count, so that late ticks are caught up immediately. */
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
     this.#nextMs = Math.max(this.#nextMs, nowMs - BEHIND_MS_MAX);

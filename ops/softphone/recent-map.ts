@@ -1,4 +1,4 @@
-/** A map that forgets what is old: room for one to two times `half` entries, without a timer for each. Pure. */
+/** A bounded map that evicts old entries without timers. It keeps between `half` and twice `half` entries. Pure. */
 
 export class RecentMap<T> {
   readonly #half: number;

@@ -1,21 +1,21 @@
-/** RTCP beside one RTP stream, on a port of its own: says how the other side is heard, and listens how we are. */
+/** RTCP for one RTP stream, on a separate port. Sends reception reports and evaluates those of the peer. */
 import { createSocket, type Socket } from 'node:dgram';
 import { readRtcp, Reception, shortTime, writeRtcp } from './rtcp.js';
 import { SrtcpContext } from './srtcp.js';
 import { isSameKey } from './srtp.js';
 
-/** What the other side has said last of our stream. */
-export interface HeardThere {
+/** The peer's latest reception report on the local stream. */
+export interface RemoteReception {
   readonly lossPercent: number;
   readonly jitterMs: number;
-  /** Undefined: it has not heard a report of ours yet. */
+  /** Undefined until the peer has received a sender report. */
   readonly roundTripMs: number | undefined;
 }
 
 export interface RtcpRemote {
   readonly address: string;
   readonly port: number;
-  /** Master key and salt; undefined: RTCP. */
+  /** Master key and salt; undefined for unencrypted RTCP. */
   readonly theirKey: Buffer | undefined;
   readonly ourKey: Buffer | undefined;
 }
@@ -26,33 +26,36 @@ export interface Sent {
   readonly bytes: number;
 }
 
-/** Of other sides in one report (RFC 3550 6.4.1). */
+/** Maximum number of report blocks in one report (RFC 3550 6.4.1). */
 const BLOCKS_MAX = 31;
 
 export class RtcpStream {
   readonly #source: number;
-  readonly #everyMs: number;
+  readonly #intervalMs: number;
   readonly #now: () => number;
   readonly #socket: Socket = createSocket('udp4');
-  readonly #heard = new Map<number, Reception>();
+  readonly #receptions = new Map<number, Reception>();
   #name = '';
   #remote: RtcpRemote | undefined;
   #outbound: SrtcpContext | undefined;
   #inbound: SrtcpContext | undefined;
   #nextMs: number | undefined;
   #packetsBefore = 0;
-  #heardThere: HeardThere | undefined;
+  #remoteReception: RemoteReception | undefined;
 
-  /** @param source of our RTP stream @param now in ms, by any clock that goes on */
+  /**
+   * @param source SSRC of the local RTP stream.
+   * @param now Any monotonic clock, in ms.
+   */
   constructor(source: number, everyMs: number, now: () => number) {
-    [this.#source, this.#everyMs, this.#now] = [source, everyMs, now];
+    [this.#source, this.#intervalMs, this.#now] = [source, everyMs, now];
     this.#socket.on('message', (packet) => {
       this.#receive(packet);
     });
     this.#socket.on('error', () => undefined);
   }
 
-  /** @returns the port */
+  /** Binds the socket and returns its port. */
   async open(address: string): Promise<number> {
     await new Promise<void>((resolve, reject) => {
       this.#socket.once('error', reject);
@@ -72,30 +75,30 @@ export class RtcpStream {
       this.#inbound = theirKey === undefined ? undefined : new SrtcpContext(theirKey);
   }
 
-  get heardThere(): HeardThere | undefined {
-    return this.#heardThere;
+  get remoteReception(): RemoteReception | undefined {
+    return this.#remoteReception;
   }
 
-  /** @param packet RTP that has come in, not encrypted any more */
-  hear(packet: Buffer, nowMs: number): void {
+  /** Updates the reception statistics with a received, decrypted RTP packet. */
+  onRtp(packet: Buffer, nowMs: number): void {
     const [source, sequence] = [packet.readUInt32BE(8), packet.readUInt16BE(2)];
-    const known = this.#heard.get(source) ?? new Reception(source, sequence);
-    this.#heard.set(source, known);
+    const known = this.#receptions.get(source) ?? new Reception(source, sequence);
+    this.#receptions.set(source, known);
     known.onPacket(sequence, packet.readUInt32BE(4), nowMs);
   }
 
-  /** Sends a report when one is due. Half the time before the first one (6.2). */
+  /** Sends a report if one is due. The first is sent after half the interval (RFC 3550 6.2). */
   tick(sent: Sent): void {
     const nowMs = this.#now();
-    this.#nextMs ??= nowMs + this.#everyMs / 2;
+    this.#nextMs ??= nowMs + this.#intervalMs / 2;
     if (this.#remote === undefined || nowMs < this.#nextMs) return;
-    this.#nextMs = nowMs + this.#everyMs;
+    this.#nextMs = nowMs + this.#intervalMs;
     const sender = sent.packets > this.#packetsBefore ? { ...sent, nowMs } : undefined;
     this.#packetsBefore = sent.packets;
-    const blocks = [...this.#heard.values()].slice(-BLOCKS_MAX).map((one) => one.takeBlock(nowMs));
+    const blocks = [...this.#receptions.values()].slice(-BLOCKS_MAX).map((one) => one.takeBlock(nowMs));
     const packet = writeRtcp(this.#source, this.#name, sender, blocks);
     const { port, address } = this.#remote;
-    // The port after the last one.
+    // The peer's RTP port is 65535, so there is no RTCP port above it.
     if (port > 65_535) return;
     this.#socket.send(this.#outbound?.protect(packet) ?? packet, port, address, () => undefined);
   }
@@ -108,12 +111,12 @@ export class RtcpStream {
     const nowMs = this.#now();
     const packet = this.#inbound === undefined ? sealed : this.#inbound.unprotect(sealed);
     for (const { from, stamp, blocks } of packet === undefined ? [] : readRtcp(packet)) {
-      if (stamp !== undefined) this.#heard.get(from)?.onSenderReport(stamp, nowMs);
+      if (stamp !== undefined) this.#receptions.get(from)?.onSenderReport(stamp, nowMs);
       const ours = blocks.find(({ source }) => source === this.#source);
       if (ours === undefined) continue;
       const { fractionLost, jitter, lastReport, delay } = ours;
       const roundTrip = (shortTime(nowMs) - lastReport - delay) >>> 0;
-      this.#heardThere = {
+      this.#remoteReception = {
         lossPercent: (fractionLost * 100) / 256,
         jitterMs: jitter / 8,
         roundTripMs: lastReport === 0 ? undefined : (roundTrip * 1000) / 65_536,

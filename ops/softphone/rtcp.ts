@@ -1,19 +1,19 @@
-/** RTCP as telephones speak it (RFC 3550 6): how a stream is sent, and how it is heard. Pure. */
+/** Encodes and decodes RTCP sender and receiver reports (RFC 3550 6). Pure. */
 
-/** What one side says of a stream that it hears (6.4.1). */
+/** A reception report on one stream (6.4.1). */
 export interface ReportBlock {
-  /** Whose stream it is. */
+  /** SSRC of the reported stream. */
   readonly source: number;
-  /** Since the report before, of 256. */
+  /** Fraction lost since the previous report, in 1/256. */
   readonly fractionLost: number;
   readonly lost: number;
-  /** With the count of its wraps in the upper half. */
+  /** Highest sequence number received, with the cycle count in the upper 16 bits. */
   readonly highest: number;
   /** In samples. */
   readonly jitter: number;
-  /** Middle of the time stamp of the last sender report; 0: none has come. */
+  /** Middle 32 bits of the NTP timestamp of the last sender report; 0 if none was received. */
   readonly lastReport: number;
-  /** Since then, in 1/65536 s. */
+  /** Delay since that report, in 1/65536 s. */
   readonly delay: number;
 }
 
@@ -26,7 +26,7 @@ export interface SenderInfo {
 
 export interface RtcpReport {
   readonly from: number;
-  /** Of a sender report: the middle of its time stamp. */
+  /** Middle 32 bits of the NTP timestamp. Present only in a sender report. */
   readonly stamp: number | undefined;
   readonly blocks: readonly ReportBlock[];
 }
@@ -41,7 +41,7 @@ const BLOCK_BYTES = 24;
 const LOST_MAX = 0x7f_ffff;
 const SAMPLES_PER_MS = 8;
 
-/** In 1/65536 s, as 32 bits: what stands in the middle of an NTP time stamp. */
+/** Converts ms to the middle 32 bits of an NTP timestamp, in 1/65536 s. */
 export function shortTime(ms: number): number {
   return Math.floor((ms * 65_536) / 1000) % 2 ** 32;
 }
@@ -66,8 +66,8 @@ function writeBlock(packet: Buffer, at: number, block: ReportBlock): void {
 }
 
 /**
- * Each begins with a report and names its sender (6.1).
- * @param sender undefined: nothing was sent since the last one
+ * Builds a compound packet: a report followed by the sender's CNAME (6.1).
+ * @param sender Undefined if no RTP was sent since the last report.
  */
 export function writeRtcp(
   source: number,
@@ -79,7 +79,7 @@ export function writeRtcp(
   const type = sender === undefined ? RECEIVER_REPORT : SENDER_REPORT;
   const report = openPacket(type, blocks.length, blocksAt + blocks.length * BLOCK_BYTES, source);
   if (sender !== undefined) {
-    // Whoever has no wall clock may write the time since some moment of his own (6.4.1).
+    // A sender without a wall clock may use the time since an arbitrary instant (6.4.1).
     report.writeUInt32BE(Math.floor(sender.nowMs / 1000), 8);
     report.writeUInt32BE(Math.floor(((sender.nowMs % 1000) / 1000) * 2 ** 32), 12);
     report.writeUInt32BE(sender.timestamp, 16);
@@ -88,7 +88,7 @@ export function writeRtcp(
   }
   for (const [index, block] of blocks.entries()) writeBlock(report, blocksAt + index * BLOCK_BYTES, block);
   const text = Buffer.from(name, 'latin1');
-  // The list of items ends with a zero, and the packet at a multiple of four bytes (6.5).
+  // The item list ends with a zero byte, and the packet is padded to a multiple of four bytes (6.5).
   const bytes = Math.ceil((HEADER_BYTES + 2 + text.length + 1) / 4) * 4;
   const description = openPacket(DESCRIPTION, 1, bytes, source);
   description[HEADER_BYTES] = CNAME;
@@ -109,7 +109,7 @@ function readBlock(packet: Buffer, at: number): ReportBlock {
   };
 }
 
-/** @returns the reports of a compound packet; what is something else, or broken, is left out */
+/** Returns the reports in a compound packet, skipping other packet types and malformed data. */
 export function readRtcp(compound: Buffer): readonly RtcpReport[] {
   const reports: RtcpReport[] = [];
   for (let rest = compound; rest.length >= HEADER_BYTES;) {
@@ -129,7 +129,7 @@ export function readRtcp(compound: Buffer): readonly RtcpReport[] {
   return reports;
 }
 
-/** How one stream is heard: appendices A.3 and A.8. */
+/** Reception statistics of one stream (RFC 3550 appendices A.3 and A.8). */
 export class Reception {
   readonly #source: number;
   readonly #first: number;
@@ -140,7 +140,7 @@ export class Reception {
   #before = { expected: 0, received: 0 };
   #report: { readonly stamp: number; readonly atMs: number } | undefined;
 
-  /** @param sequence of its first packet */
+  /** @param sequence Sequence number of the first packet. */
   constructor(source: number, sequence: number) {
     this.#source = source;
     [this.#first, this.#highest] = [sequence, sequence];
@@ -153,7 +153,7 @@ export class Reception {
     const transit = nowMs * SAMPLES_PER_MS - timestamp;
     const change = Math.abs(transit - (this.#transit ?? transit));
     this.#transit = transit;
-    // A time stamp that wraps is no jitter.
+    // A timestamp wraparound is not jitter.
     if (change < 2 ** 31) this.#jitter += (change - this.#jitter) / 16;
   }
 
@@ -161,7 +161,9 @@ export class Reception {
     this.#report = { stamp, atMs: nowMs };
   }
 
-  /** Once for each report: the fraction is of what came since the last one. */
+  /**
+   * Builds the report block. Call it once per report: the loss fraction covers the interval since the previous call.
+   */
   takeBlock(nowMs: number): ReportBlock {
     const expected = this.#highest - this.#first + 1;
     const expectedNow = expected - this.#before.expected;

@@ -1,12 +1,12 @@
-/** The media of one call of a user agent: really sends, really listens, and remembers whom it heard when. */
+/** The RTP stream of one softphone call. Sends real audio and records which tones it received and when. */
 import { createSocket, type Socket } from 'node:dgram';
 import { isIPv4 } from 'node:net';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Rng } from '../../cluster/base/rng.js';
-import { RtcpStream, type HeardThere } from './rtcp-stream.js';
+import { RtcpStream, type RemoteReception } from './rtcp-stream.js';
 import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
-import { KeyHearing, keyPackets, toneKeyPackets } from './telephone-event.js';
+import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from './telephone-event.js';
 import { findTone, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
 
 export interface HeardTone {
@@ -18,24 +18,24 @@ export interface HeardTone {
 export interface RtpReport {
   readonly sent: number;
   readonly received: number;
-  /** By sequence numbers, of each stream that came in. */
+  /** Derived from the sequence numbers, summed over all received streams. */
   readonly lost: number;
   readonly duplicates: number;
   readonly reordered: number;
-  /** SRTP that is not of whoever has the key, what is no RTP, and sound that we have not said we understand. */
+  /** Packets that failed SRTP authentication, were not RTP, or had a payload type that was not negotiated. */
   readonly refused: number;
   readonly longestGapMs: number;
-  /** Since the last packet; undefined when none has come since the last reset. */
+  /** Time since the last packet; undefined if none has arrived since the last reset. */
   readonly quietMs: number | undefined;
-  /** Synchronisation sources, in the order in which they were first heard. */
+  /** Synchronisation sources, in order of first reception. */
   readonly sources: number;
   readonly ssrcs: readonly number[];
   readonly payloadTypes: readonly number[];
-  /** What was heard since the last reset, one sample each 200 ms in which something came. */
+  /** Tones received since the last reset: one sample per 200 ms in which audio arrived. */
   readonly heard: readonly HeardTone[];
   readonly keys: string;
-  /** By RTCP. */
-  readonly heardThere: HeardThere | undefined;
+  /** The peer's RTCP report on the local stream. */
+  readonly remoteReception: RemoteReception | undefined;
 }
 
 export interface RtpRemote {
@@ -44,35 +44,35 @@ export interface RtpRemote {
   readonly rtcpPort: number;
   readonly codec: Codec;
   readonly payloadType: number;
-  /** What we have said that we understand; strict phones play nothing else. */
+  /** Payload types in the local SDP. Strict phones play no others. */
   readonly ownTypes: readonly number[];
   readonly keyType: number | undefined;
-  /** Master key and salt of the other side; undefined: RTP. */
+  /** The peer's master key and salt; undefined for unencrypted RTP. */
   readonly theirKey: Buffer | undefined;
   readonly ourKey: Buffer | undefined;
   readonly isSending: boolean;
 }
 
 export interface RtpOptions {
-  /** Its tone. */
+  /** Frequency of the tone to send. */
   readonly hz: number;
-  /** A packet each so many times 20 ms; 0: none. */
+  /** Sends one packet every this many 20 ms ticks; 0 sends none. */
   readonly rtpEvery: number;
-  /** Sequence number of the first packet; undefined: any. */
+  /** Sequence number of the first packet; random if undefined. */
   readonly firstSequence: number | undefined;
-  /** Of so many packets one is lost on its way; 0: none. */
+  /** Drops one in this many packets; 0 drops none. */
   readonly loseEvery: number;
-  /** How often it says by RTCP how it hears the other side; 0: never. */
+  /** Interval between RTCP reports; 0 disables RTCP. */
   readonly rtcpEveryMs: number;
   readonly clock: Clock;
   readonly rng: Rng;
-  /** A key of the other side, when it is over. */
+  /** Called at the end of each received DTMF digit. */
   readonly onKey: (key: string) => void;
 }
 
 const HEADER_BYTES = 12;
-const HEARD_EVERY_MS = 200;
-/** Whoever decrypts follows a step of less than half of all numbers (RFC 3711 3.3.1). */
+const TONE_SAMPLE_INTERVAL_MS = 200;
+/** An SRTP receiver can follow only jumps of less than half the sequence number space (RFC 3711 3.3.1). */
 const SKIPPED_AT_ONCE = 20_000;
 const HEARD_MAX = 3000;
 const SSRCS_MAX = 64;
@@ -85,7 +85,7 @@ const G711 = new Map<number, Codec>([
 
 const PAYLOADS = new Map<string, Buffer>();
 
-/** Tones are shared by all calls of a process. */
+/** Returns the payload of a tone, cached for all calls of the process. */
 function payloadOf(hz: number, codec: Codec): Buffer {
   const key = `${codec} ${String(hz)}`;
   const known = PAYLOADS.get(key) ?? toneFrame(hz, codec);
@@ -93,8 +93,11 @@ function payloadOf(hz: number, codec: Codec): Buffer {
   return known;
 }
 
-/** Sent by dgram at once: its own look-up would take a turn of the event loop, and the packet is written anew by then. */
-function lookUpNothing(
+/**
+ * A synchronous lookup, so that dgram sends immediately. The default takes an event-loop turn, by which time the packet
+ * buffer has been overwritten.
+ */
+function lookupSync(
   address: string,
   _: unknown,
   done: (error: null, address: string, family: number) => void,
@@ -104,7 +107,7 @@ function lookUpNothing(
 
 export class RtpStream {
   readonly #options: RtpOptions;
-  readonly #socket: Socket = createSocket({ type: 'udp4', lookup: lookUpNothing });
+  readonly #socket: Socket = createSocket({ type: 'udp4', lookup: lookupSync });
   readonly #ssrc: number;
   readonly #rtcp: RtcpStream | undefined;
   #sequence: number;
@@ -125,11 +128,11 @@ export class RtpStream {
   #heard: HeardTone[] = [];
   readonly #ledgers = new Map<number, SequenceLedger>();
   readonly #payloadTypes = new Set<number>();
-  readonly #hearing = new KeyHearing();
+  readonly #dtmfDetector = new DtmfDetector();
   #keys = '';
   #isClosed = false;
   readonly #keyPackets: Buffer[] = [];
-  /** As if its power were cut. */
+  /** Stops all sending, as if the phone had lost power. */
   isMuted = false;
 
   constructor(options: RtpOptions) {
@@ -146,7 +149,7 @@ export class RtpStream {
     this.#socket.on('error', () => undefined);
   }
 
-  /** @returns the port, and that of RTCP */
+  /** Binds the sockets and returns the RTP and RTCP ports. */
   async open(address: string): Promise<{ readonly port: number; readonly rtcpPort: number | undefined }> {
     await new Promise<void>((resolve, reject) => {
       this.#socket.once('error', reject);
@@ -161,17 +164,20 @@ export class RtpStream {
     this.#packet = Buffer.concat([Buffer.alloc(HEADER_BYTES), payloadOf(this.#options.hz, remote.codec)]);
     this.#packet[0] = 0x80;
     this.#packet.writeUInt32BE(this.#ssrc, 8);
-    // Roll-over counters go on under another key, and begin anew at another place (RFC 4568 7.1.4).
-    const isThere = before?.address === remote.address && before.port === remote.port;
+    // Rollover counters carry over to a new key, but restart if the address or port changes (RFC 4568 7.1.4).
+    const isSameEndpoint = before?.address === remote.address && before.port === remote.port;
     const { ourKey, theirKey } = remote;
     if (!isSameKey(before?.ourKey, ourKey))
-      this.#outbound = ourKey && new SrtpSender(ourKey, isThere ? this.#outbound : undefined);
+      this.#outbound = ourKey && new SrtpSender(ourKey, isSameEndpoint ? this.#outbound : undefined);
     if (!isSameKey(before?.theirKey, theirKey))
-      this.#inbound = theirKey && new SrtpReceiver(theirKey, isThere ? this.#inbound : undefined);
+      this.#inbound = theirKey && new SrtpReceiver(theirKey, isSameEndpoint ? this.#inbound : undefined);
     this.#rtcp?.connect({ ...remote, port: remote.rtcpPort });
   }
 
-  /** Every 20 ms. Time goes on while nothing is sent; numbers do not, or pauses would look like loss. */
+  /**
+   * Called every 20 ms. During a pause the timestamp advances but the sequence number does not, or pauses would look
+   * like loss.
+   */
   tick(): void {
     const remote = this.#remote;
     this.#timestamp = (this.#timestamp + SAMPLES) >>> 0;
@@ -184,18 +190,23 @@ export class RtpStream {
     this.#rtcp?.tick({ timestamp: this.#timestamp, packets: this.#sent, bytes: this.#sent * SAMPLES });
   }
 
-  /** A key of 100 ms, as a tone when the other side knows of no keys. @throws when it is none, or nobody is there */
+  /**
+   * Sends a 100 ms DTMF digit, in-band if the peer did not negotiate telephone-event.
+   * @throws Error if the digit is invalid or the stream is not connected.
+   */
   press(key: string): void {
     const remote = this.#remote;
     if (remote === undefined) throw new Error('there is no other side');
     const { keyType: type } = remote;
     const [stamp, ssrc] = [this.#timestamp, this.#ssrc];
     this.#keyPackets.push(
-      ...(type === undefined ? toneKeyPackets(key, remote, stamp, ssrc) : keyPackets(key, type, stamp, ssrc)),
+      ...(type === undefined
+        ? dtmfTonePackets(key, remote, stamp, ssrc)
+        : dtmfEventPackets(key, type, stamp, ssrc)),
     );
   }
 
-  /** The next packets leave out so many numbers together: a call grows old in a moment. */
+  /** Makes the next packets skip this many sequence numbers in total, to simulate a long call. */
   skip(numbers: number): void {
     this.#numbersToSkip += numbers;
   }
@@ -218,11 +229,11 @@ export class RtpStream {
       payloadTypes: [...this.#payloadTypes],
       heard: this.#heard,
       keys: this.#keys,
-      heardThere: this.#rtcp?.heardThere,
+      remoteReception: this.#rtcp?.remoteReception,
     };
   }
 
-  /** Forgets what was heard until now; what was counted stays. */
+  /** Clears the received tones and gap measurements. The counters are kept. */
   reset(): void {
     this.#heard = [];
     this.#longestGapMs = 0;
@@ -243,7 +254,7 @@ export class RtpStream {
 
   #sendTone(remote: RtpRemote): void {
     const packet = this.#packet;
-    // The marker says where sound begins after a pause (RFC 3551 4.1).
+    // The marker bit flags the first packet after a pause (RFC 3551 4.1).
     packet[1] = remote.payloadType | (this.#isPausing ? 0x80 : 0);
     packet.writeUInt32BE(this.#timestamp, 4);
     this.#isPausing = false;
@@ -271,20 +282,20 @@ export class RtpStream {
     }
     const nowMs = this.#options.clock.monotonicMs();
     this.#count(packet, nowMs);
-    this.#understand(packet, type & 0x7f, nowMs);
+    this.#decode(packet, type & 0x7f, nowMs);
   }
 
-  #understand(packet: Buffer, payloadType: number, nowMs: number): void {
+  #decode(packet: Buffer, payloadType: number, nowMs: number): void {
     const codec = G711.get(payloadType);
     const isKnown = this.#remote?.ownTypes.includes(payloadType) !== false;
-    if (payloadType === this.#remote?.keyType) this.#hearKey(packet);
-    else if (codec !== undefined && isKnown) this.#hearTone(packet, codec, nowMs);
+    if (payloadType === this.#remote?.keyType) this.#receiveDtmf(packet);
+    else if (codec !== undefined && isKnown) this.#sampleTone(packet, codec, nowMs);
     else this.#refused += 1;
   }
 
   #count(packet: Buffer, nowMs: number): void {
     this.#received += 1;
-    this.#rtcp?.hear(packet, nowMs);
+    this.#rtcp?.onRtp(packet, nowMs);
     if (this.#lastMs !== undefined) this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#lastMs);
     this.#lastMs = nowMs;
     this.#payloadTypes.add((packet[1] ?? 0) & 0x7f);
@@ -298,22 +309,22 @@ export class RtpStream {
     ledger.note(packet.readUInt16BE(2));
   }
 
-  #hearKey(packet: Buffer): void {
-    const key = this.#hearing.hear(packet);
+  #receiveDtmf(packet: Buffer): void {
+    const key = this.#dtmfDetector.detect(packet);
     if (key === undefined) return;
     this.#keys += key;
     this.#options.onKey(key);
   }
 
-  #hearTone(packet: Buffer, codec: Codec, nowMs: number): void {
-    if (nowMs - this.#heardMs < HEARD_EVERY_MS) return;
+  #sampleTone(packet: Buffer, codec: Codec, nowMs: number): void {
+    if (nowMs - this.#heardMs < TONE_SAMPLE_INTERVAL_MS) return;
     this.#heardMs = nowMs;
     if (this.#heard.length < HEARD_MAX)
       this.#heard.push({ atMs: nowMs, hz: findTone(packet.subarray(HEADER_BYTES), codec) });
   }
 }
 
-/** 0.0.0.0 is hold as it was before RFC 3264; port 0 is a stream that was refused. */
+/** 0.0.0.0 is the way to signal hold before RFC 3264; port 0 is a rejected stream. */
 function canReach({ address, port }: RtpRemote): boolean {
   return port > 0 && port < 65_536 && address !== '0.0.0.0' && isIPv4(address);
 }

@@ -1,15 +1,15 @@
-/** What of one RTP stream is missing, by its sequence numbers. Pure. */
+/** Tracks the lost packets of one RTP stream by sequence number. Pure. */
 
-/** RFC 3550 A.1, MAX_DROPOUT: beyond it a sender has begun anew. */
+/** RFC 3550 A.1, MAX_DROPOUT: a larger jump means that the sender has restarted. */
 const DROPOUT_MAX = 3000;
 
 export class SequenceLedger {
   #highest: number | undefined;
   readonly #missing = new Set<number>();
-  /** Missing ones that nobody waits for any more. */
+  /** Missing packets that are too old to be expected any more. */
   #givenUp = 0;
   duplicates = 0;
-  /** Packets that came behind a later one. */
+  /** Packets that arrived after a later one. */
   reordered = 0;
   restarts = 0;
 

@@ -1,6 +1,6 @@
 /**
- * SIP messages as a user agent of the laboratory writes and reads them. Pure; never throws, whatever it is given: what
- * cannot be understood is undefined or empty.
+ * Parses and builds SIP messages for the lab softphone. Pure; never throws, and returns undefined or empty values for
+ * malformed input.
  */
 
 export interface SipMessage {
@@ -9,7 +9,7 @@ export interface SipMessage {
   readonly uri: string;
   /** 0 for a request. */
   readonly status: number;
-  /** By lower-case name, in the order in which they came. */
+  /** Header values by lower-case name, in order of appearance. */
   readonly headers: ReadonlyMap<string, readonly string[]>;
   readonly body: string;
 }
@@ -44,7 +44,7 @@ function readHeaders(lines: readonly string[]): Map<string, string[]> {
 export function parseSip(text: string): SipMessage | undefined {
   const end = text.indexOf('\r\n\r\n');
   if (end < 0) return undefined;
-  // A line that begins with a blank belongs to the one before (RFC 3261 7.3.1).
+  // A line that begins with whitespace continues the previous one (RFC 3261 7.3.1).
   const head = text.slice(0, end).replace(/\r\n[ \t]+/g, ' ');
   const [start = '', ...lines] = head.split('\r\n');
   const headers = readHeaders(lines);
@@ -59,7 +59,7 @@ export function headerOf(message: SipMessage, name: string): string {
   return message.headers.get(name)?.[0] ?? '';
 }
 
-/** Each value of a header that may stand in one line with others, such as Route: no comma within <> or quotes parts them. */
+/** Splits comma-separated header values, such as Route. Commas inside <> or quotes do not separate values. */
 export function splitValues(values: readonly string[]): readonly string[] {
   return values
     .flatMap((value) => value.match(/(?:"(?:[^"\\]|\\.)*"|<[^>]*>|[^,])+/g) ?? [])
@@ -78,8 +78,8 @@ export function userIn(value: string): string {
   return /^sips?:([^@;>]*)@/.exec(uriIn(value))?.[1] ?? '';
 }
 
-/** Where a message to this URI goes, when that is written in numbers. */
-export function placeOf(uri: string): { readonly address: string; readonly port: number } | undefined {
+/** Returns the address and port of a URI, or undefined if its host is not an IPv4 address. */
+export function endpointOf(uri: string): { readonly address: string; readonly port: number } | undefined {
   const [, scheme, address, port] =
     /^(sips?):(?:[^@]*@)?(\d+\.\d+\.\d+\.\d+)(?::(\d+))?(?:[;?]|$)/i.exec(uri) ?? [];
   if (address === undefined) return undefined;
@@ -124,7 +124,10 @@ const REASONS: Readonly<Record<number, string>> = {
   603: 'Decline',
 };
 
-/** Via, From, To (with our tag), Call-ID and CSeq are those of the request (RFC 3261 8.2.6.2). */
+/**
+ * Builds a response. Via, From, To (plus the local tag), Call-ID and CSeq are copied from the request (RFC 3261
+ * 8.2.6.2).
+ */
 export function buildResponse(
   request: SipMessage,
   status: number,
@@ -144,12 +147,12 @@ export function buildResponse(
   return buildSip(`SIP/2.0 ${String(status)} ${REASONS[status] ?? 'Status'}`, [...copied, ...more], body);
 }
 
-/** No message of a laboratory is longer. */
+/** Upper limit on the length of a message in the lab. */
 const STREAM_CHARACTERS_MAX = 256 * 1024;
 
 /**
- * The first message in a stream, and what follows it (RFC 3261 18.3).
- * @returns undefined when it is not complete; 'hopeless' when it never will be
+ * Splits the first message off a stream (RFC 3261 18.3).
+ * @returns The message and the rest; undefined if it is incomplete; 'hopeless' if it exceeds the length limit.
  */
 export function takeFromStream(
   text: string,

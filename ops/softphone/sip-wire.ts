@@ -1,16 +1,19 @@
-/** How messages of a user agent travel: a UDP socket, or TCP or TLS connections, in both directions. */
+/** SIP transport of a user agent: a UDP socket, or inbound and outbound TCP or TLS connections. */
 import { createSocket, type Socket } from 'node:dgram';
 import { connect as connectTcp, createServer, isIPv4, type Server, type Socket as TcpSocket } from 'node:net';
 import { connect as connectTls, createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { RecentMap } from './recent-map.js';
 import { takeFromStream } from './sip-text.js';
 
-/** One context for all: after a takeover a hundred phones connect anew. */
-const TRUSTING = { rejectUnauthorized: false, secureContext: createSecureContext() };
+/** One TLS context shared by all connections, because a hundred phones reconnect after a takeover. */
+const INSECURE_TLS_OPTIONS = { rejectUnauthorized: false, secureContext: createSecureContext() };
 const REPEATED_MAX = 1000;
-/** Of a phone in many calls at once. */
-const UNHEARD_MAX = 50;
-/** Of silence. Without it a phone that only waits never hears that its server has another machine (RFC 5626 3.5.1). */
+/** Limit on unanswered requests per connection, sized for a phone with many concurrent calls. */
+const UNANSWERED_MAX = 50;
+/**
+ * Idle time before a keep-alive. Without it an idle phone never notices that its server has moved to another machine
+ * (RFC 5626 3.5.1).
+ */
 const PING_MS = 10_000;
 
 export type WireProtocol = 'udp' | 'tcp' | 'tls';
@@ -20,7 +23,7 @@ export interface HostPort {
   readonly port: number;
 }
 
-/** PEM. */
+/** Key and certificate in PEM format. */
 export interface WireCertificate {
   readonly key: string;
   readonly cert: string;
@@ -28,21 +31,21 @@ export interface WireCertificate {
 
 export interface Wire {
   readonly protocol: WireProtocol;
-  /** Where we are reached: in Via and Contact. */
+  /** The local address, as used in Via and Contact. */
   readonly local: HostPort;
-  /** Never throws: what cannot be sent is lost, as on a network. */
+  /** Never throws. A message that cannot be sent is dropped, as on a network. */
   send(text: string, to: HostPort): void;
   close(): void;
 }
 
 export interface WireOptions {
   readonly protocol: WireProtocol;
-  /** Port 0: a free one. */
+  /** Port 0 picks a free port. */
   readonly local: HostPort;
-  /** For connections that others make by TLS; without it there are none. */
+  /** Server certificate. Without it, inbound TLS connections are impossible. */
   readonly certificate: WireCertificate | undefined;
   readonly onMessage: (text: string, from: HostPort) => void;
-  /** A connection that we made has broken. */
+  /** Called when an outbound connection closes unexpectedly. */
   readonly onLost?: (peer: HostPort) => void;
 }
 
@@ -76,7 +79,10 @@ async function openUdp({ local, onMessage }: WireOptions): Promise<Wire> {
   };
 }
 
-/** Bytes stay bytes until a message is whole: a chunk may end within a character. */
+/**
+ * Reads messages from a stream. Decodes UTF-8 only once a message is complete, because a chunk may end inside a
+ * character.
+ */
 function readStream(socket: TcpSocket, from: HostPort, onMessage: WireOptions['onMessage']): void {
   let pending = '';
   socket.setEncoding('latin1');
@@ -96,9 +102,9 @@ class StreamWire implements Wire {
   readonly #options: WireOptions;
   readonly #server: Server;
   readonly #open = new Map<string, TcpSocket>();
-  /** Requests without any response, the latest. */
-  readonly #unheard = new Map<TcpSocket, string[]>();
-  /** What has been sent a second time. */
+  /** The most recent requests on each connection that have had no response. */
+  readonly #unanswered = new Map<TcpSocket, string[]>();
+  /** Requests that have already been resent once. */
   readonly #repeated = new RecentMap<true>(REPEATED_MAX);
   #isOpen = true;
 
@@ -106,7 +112,7 @@ class StreamWire implements Wire {
     this.#options = options;
     this.protocol = options.protocol;
     const accept = (socket: TcpSocket): void => {
-      this.#keep(socket, { address: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 });
+      this.#track(socket, { address: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 });
     };
     const { protocol, certificate } = options;
     this.#server = protocol === 'tls' ? createTlsServer({ ...certificate }, accept) : createServer(accept);
@@ -126,15 +132,15 @@ class StreamWire implements Wire {
     return { address, port: typeof bound === 'object' && bound !== null ? bound.port : port };
   }
 
-  /** Over the connection that leads there; one that broke is made again. */
+  /** Sends over the existing connection to the destination, or opens a new one. */
   send(text: string, to: HostPort): void {
     if (!isReachable(to)) return;
     const known = this.#open.get(nameOf(to));
     const socket = known?.writable === true ? known : this.#connect(to);
     socket.write(text);
     if (text.startsWith('SIP/2.0')) return;
-    const unheard = this.#unheard.get(socket) ?? [];
-    this.#unheard.set(socket, [...unheard, text].slice(-UNHEARD_MAX));
+    const unanswered = this.#unanswered.get(socket) ?? [];
+    this.#unanswered.set(socket, [...unanswered, text].slice(-UNANSWERED_MAX));
   }
 
   close(): void {
@@ -145,8 +151,9 @@ class StreamWire implements Wire {
 
   #connect(to: HostPort): TcpSocket {
     const options = { host: to.address, port: to.port, localAddress: this.#options.local.address };
-    const socket = this.protocol === 'tls' ? connectTls({ ...options, ...TRUSTING }) : connectTcp(options);
-    this.#keep(socket, to);
+    const socket =
+      this.protocol === 'tls' ? connectTls({ ...options, ...INSECURE_TLS_OPTIONS }) : connectTcp(options);
+    this.#track(socket, to);
     socket.setTimeout(PING_MS, () => socket.write('\r\n\r\n'));
     socket.on('close', () => {
       if (this.#isOpen) this.#options.onLost?.(to);
@@ -154,29 +161,29 @@ class StreamWire implements Wire {
     return socket;
   }
 
-  #keep(socket: TcpSocket, peer: HostPort): void {
+  #track(socket: TcpSocket, peer: HostPort): void {
     const name = nameOf(peer);
     this.#open.set(name, socket);
     socket.setNoDelay();
-    this.#unheard.set(socket, []);
+    this.#unanswered.set(socket, []);
     readStream(socket, peer, (text, from) => {
       const branch = /;branch=([^;,\s]+)/i.exec(text)?.[1];
-      const unheard = this.#unheard.get(socket) ?? [];
+      const unanswered = this.#unanswered.get(socket) ?? [];
       if (branch !== undefined)
-        this.#unheard.set(
+        this.#unanswered.set(
           socket,
-          unheard.filter((one) => !one.includes(branch)),
+          unanswered.filter((one) => !one.includes(branch)),
         );
       this.#options.onMessage(text, from);
     });
     socket.on('error', () => socket.destroy());
     socket.on('close', (hadError) => {
       if (this.#open.get(name) === socket) this.#open.delete(name);
-      const unheard = this.#unheard.get(socket) ?? [];
-      this.#unheard.delete(socket);
-      // As phones do whose server has forgotten the connection: what a reset answered goes over a new one, once.
+      const unanswered = this.#unanswered.get(socket) ?? [];
+      this.#unanswered.delete(socket);
+      // After a connection reset, resend unanswered requests once over a new connection, as real phones do.
       if (!hadError || !this.#isOpen) return;
-      for (const text of unheard.filter((one) => this.#repeated.get(one) === undefined)) {
+      for (const text of unanswered.filter((one) => this.#repeated.get(one) === undefined)) {
         this.#repeated.set(text, true);
         this.send(text, peer);
       }
@@ -188,7 +195,10 @@ function nameOf({ address, port }: HostPort): string {
   return `${address}:${String(port)}`;
 }
 
-/** @throws the system's error when the port is taken */
+/**
+ * Opens the transport.
+ * @throws A system error if the port is in use.
+ */
 export async function openWire(options: WireOptions): Promise<Wire> {
   if (options.protocol === 'udp') return openUdp(options);
   const wire = new StreamWire(options);

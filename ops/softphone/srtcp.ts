@@ -1,13 +1,13 @@
-/** SRTCP beside SRTP (RFC 3711 3.4): the same master key, and an index that each packet carries. No replay list. */
+/** SRTCP (RFC 3711 3.4): uses the SRTP master key and an explicit index in each packet. No replay protection. */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { CounterMode, deriveSessionKeys, TAG_BYTES } from './srtp.js';
 
-/** Type, length and source of the first packet are read by everybody. */
+/** The type, length and SSRC of the first packet are not encrypted. */
 const CLEAR_BYTES = 8;
 const INDEX_BYTES = 4;
 const ENCRYPTED = 0x8000_0000;
 
-/** One direction of one key. */
+/** SRTCP context for one key in one direction. */
 export class SrtcpContext {
   readonly #mode: CounterMode;
   readonly #salt: Buffer;
@@ -27,7 +27,7 @@ export class SrtcpContext {
     return Buffer.concat([sealed, this.#tag(sealed)]);
   }
 
-  /** @returns undefined when it was not sent by whoever has the key */
+  /** Authenticates and decrypts a packet. Returns undefined if authentication fails. */
   unprotect(packet: Buffer): Buffer | undefined {
     const indexAt = packet.length - TAG_BYTES - INDEX_BYTES;
     if (indexAt < CLEAR_BYTES) return undefined;

@@ -1,4 +1,7 @@
-/** SRTP as desk phones speak it: AES_CM_128_HMAC_SHA1_80 (RFC 3711), keys by SDES (RFC 4568). No MKI, no replay list. */
+/**
+ * SRTP as used by desk phones: AES_CM_128_HMAC_SHA1_80 (RFC 3711) with SDES keys (RFC 4568). No MKI and no replay
+ * protection.
+ */
 import { createCipheriv, createHmac, timingSafeEqual, type Cipher } from 'node:crypto';
 
 export const SUITE = 'AES_CM_128_HMAC_SHA1_80';
@@ -7,12 +10,12 @@ const KEY_BYTES = 16;
 const HEADER_BYTES = 12;
 export const TAG_BYTES = 10;
 const BLOCK_BYTES = 16;
-/** No packet of a phone is longer (one Ethernet frame). */
+/** A phone's packet fits into one Ethernet frame. */
 const PACKET_BYTES_MAX = 1500;
 
 /**
- * Key stream of AES in counter mode (RFC 3711 4.1.1), made with ECB: a cipher that is opened once for the stream, where
- * CTR would need one for each packet because each has its own start.
+ * AES counter-mode keystream (RFC 3711 4.1.1), built on ECB. One ECB cipher serves the whole stream, whereas CTR would
+ * need a new cipher for each packet's IV.
  */
 export class CounterMode {
   readonly #cipher: Cipher;
@@ -22,7 +25,10 @@ export class CounterMode {
     this.#cipher = createCipheriv('aes-128-ecb', key, null).setAutoPadding(false);
   }
 
-  /** @param start 14 bytes; the counter behind it begins at 0 @returns at least so many bytes */
+  /**
+   * Returns at least `bytes` bytes of keystream.
+   * @param start The first 14 bytes of the IV; the block counter that follows starts at 0.
+   */
   keyStream(start: Buffer, bytes: number): Buffer {
     const length = Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES;
     for (let at = 0; at < length; at += BLOCK_BYTES) {
@@ -39,10 +45,13 @@ export interface SessionKeys {
   readonly salt: Buffer;
 }
 
-/** Of the three keys of SRTP, and of those of SRTCP (RFC 3711 4.3.2). */
+/** The first of the three key derivation labels for SRTP and for SRTCP (RFC 3711 4.3.2). */
 const FIRST_LABELS = { rtp: 0, rtcp: 3 } as const;
 
-/** RFC 3711 4.3.1 and 4.3.3, with a key derivation rate of 0. @param master 16 bytes of key and 14 of salt */
+/**
+ * Derives the session keys (RFC 3711 4.3.1 and 4.3.3) with a key derivation rate of 0.
+ * @param master 16 bytes of key followed by 14 bytes of salt.
+ */
 export function deriveSessionKeys(master: Buffer, use: keyof typeof FIRST_LABELS = 'rtp'): SessionKeys {
   const first = FIRST_LABELS[use];
   const mode = new CounterMode(master.subarray(0, KEY_BYTES));
@@ -54,12 +63,12 @@ export function deriveSessionKeys(master: Buffer, use: keyof typeof FIRST_LABELS
   return { cipherKey: derive(first, 16), authKey: derive(first + 1, 20), salt: derive(first + 2, 14) };
 }
 
-/** A master key that stays keeps its counters. */
+/** Compares two master keys. An unchanged key keeps its counters. */
 export function isSameKey(one: Buffer | undefined, other: Buffer | undefined): boolean {
   return one === undefined || other === undefined ? one === other : one.equals(other);
 }
 
-/** One direction of one key. */
+/** Session keys for one master key in one direction. */
 class SrtpKeys {
   readonly #mode: CounterMode;
   readonly #salt: Buffer;
@@ -72,7 +81,7 @@ class SrtpKeys {
     [this.#mode, this.#auth, this.#salt] = [new CounterMode(cipherKey), authKey, salt];
   }
 
-  /** In place; encrypts and decrypts. */
+  /** Encrypts or decrypts in place. */
   crypt(packet: Buffer, rollOver: number): void {
     const start = this.#start;
     this.#salt.copy(start);
@@ -91,20 +100,24 @@ class SrtpKeys {
   }
 }
 
-/** What one synchronisation source sends. */
+/** Protects the packets of one synchronisation source. */
 export class SrtpSender {
   readonly #keys: SrtpKeys;
   readonly #sealed = Buffer.alloc(PACKET_BYTES_MAX + TAG_BYTES);
   #rollOver = 0;
   #lastSequence = 0;
 
-  /** @param former with another key, whose counter goes on (RFC 3711 3.3.1) */
+  /** @param former The sender for the previous key, whose rollover counter carries over (RFC 3711 3.3.1). */
   constructor(master: Buffer, former?: SrtpSender) {
     this.#keys = new SrtpKeys(master);
     if (former !== undefined) [this.#rollOver, this.#lastSequence] = [former.#rollOver, former.#lastSequence];
   }
 
-  /** @param packet without extensions and CSRCs @returns valid until the next call */
+  /**
+   * Encrypts and authenticates a packet.
+   * @param packet An RTP packet without extensions or CSRCs.
+   * @returns A buffer that is valid until the next call.
+   */
   protect(packet: Buffer): Buffer {
     const sequence = packet.readUInt16BE(2);
     if (sequence < this.#lastSequence) this.#rollOver += 1;
@@ -128,18 +141,21 @@ function guessRollOver({ rollOver, lastSequence }: Inbound, sequence: number): n
   return sequence - lastSequence > 32_768 ? Math.max(0, rollOver - 1) : rollOver;
 }
 
-/** What comes in under one key: a relay that changes the party sends another source, which counts for itself. */
+/**
+ * Decrypts the packets received under one key. Counters are kept per SSRC, because rtpengine sends a new SSRC when the
+ * remote party changes.
+ */
 export class SrtpReceiver {
   readonly #keys: SrtpKeys;
   readonly #sources: Map<number, Inbound>;
 
-  /** @param former with another key, whose counters go on (RFC 3711 3.3.1) */
+  /** @param former The receiver for the previous key, whose rollover counters carry over (RFC 3711 3.3.1). */
   constructor(master: Buffer, former?: SrtpReceiver) {
     this.#keys = new SrtpKeys(master);
     this.#sources = former === undefined ? new Map<number, Inbound>() : new Map(former.#sources);
   }
 
-  /** Decrypts in place. @returns undefined when it was not sent by whoever has the key */
+  /** Authenticates a packet and decrypts it in place. Returns undefined if authentication fails. */
   unprotect(packet: Buffer): Buffer | undefined {
     if (packet.length < HEADER_BYTES + TAG_BYTES || packet.length > PACKET_BYTES_MAX) return undefined;
     const body = packet.subarray(0, packet.length - TAG_BYTES);

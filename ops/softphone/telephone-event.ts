@@ -1,19 +1,20 @@
-/** Keys in RTP (RFC 4733), and as tones. Pure. */
+/** DTMF as RTP telephone events (RFC 4733) and as in-band tones. Pure. */
 import { pairFrame, SAMPLES, type Codec } from '../../cluster/base/tone.js';
 
 const KEYS = '0123456789*#ABCD';
 const VOLUME = 10;
 const END = 0x80;
 const MARKER = 0x80;
-/** Five packets of 20 ms, and the end three times (RFC 4733 2.5.1.4). */
+/** Five 20 ms packets, then the end packet three times (RFC 4733 2.5.1.4). */
 const STEPS_HELD = 5;
 const STEPS = 8;
 
 /**
- * The packets of one key of 100 ms, one for each 20 ms, without their sequence numbers.
- * @param stamp RTP timestamp of its beginning @throws when there is no such key
+ * Builds the packets of one 100 ms DTMF digit, one per 20 ms, without sequence numbers.
+ * @param stamp RTP timestamp of the start of the digit.
+ * @throws Error if the digit is invalid.
  */
-export function keyPackets(key: string, payloadType: number, stamp: number, ssrc: number): Buffer[] {
+export function dtmfEventPackets(key: string, payloadType: number, stamp: number, ssrc: number): Buffer[] {
   const event = key.length === 1 ? KEYS.indexOf(key.toUpperCase()) : -1;
   if (event < 0) throw new Error(`there is no key "${key}"`);
   return Array.from({ length: STEPS }, (_, step) => {
@@ -29,13 +30,13 @@ export function keyPackets(key: string, payloadType: number, stamp: number, ssrc
   });
 }
 
-/** Rows and columns of the keys (ITU-T Q.23). */
+/** Rows and columns of the keypad (ITU-T Q.23). */
 const PAD = ['123A', '456B', '789C', '*0#D'] as const;
 const ROWS_HZ = [697, 770, 852, 941] as const;
 const COLUMNS_HZ = [1209, 1336, 1477, 1633] as const;
 
-/** The same as sound, as it comes from analogue lines; the payload type is that of the codec. */
-export function toneKeyPackets(
+/** Builds the packets of an in-band DTMF digit, as from an analogue line. They use the codec's payload type. */
+export function dtmfTonePackets(
   key: string,
   { codec, payloadType }: { readonly codec: Codec; readonly payloadType: number },
   stamp: number,
@@ -53,11 +54,14 @@ export function toneKeyPackets(
   });
 }
 
-export class KeyHearing {
+export class DtmfDetector {
   #last: string | undefined;
 
-  /** @param packet an RTP packet @returns the key whose end this is, the first time */
-  hear(packet: Buffer): string | undefined {
+  /**
+   * Returns the digit for the first end packet of a telephone event, otherwise undefined.
+   * @param packet An RTP packet.
+   */
+  detect(packet: Buffer): string | undefined {
     if (packet.length < 16 || ((packet[13] ?? 0) & END) === 0) return undefined;
     const name = `${String(packet.readUInt32BE(8))} ${String(packet.readUInt32BE(4))}`;
     if (name === this.#last) return undefined;

@@ -1,4 +1,4 @@
-/** One call of a user agent: how far it is, what it sends and answers in its dialog, and its media. */
+/** One call of a user agent: its progress, its dialog and its media. */
 import type { Timer } from '../../cluster/base/clock.js';
 import type { RtpReport, RtpStream } from './rtp-stream.js';
 import { DialogExchange, SDP_HEADER } from './dialog-exchange.js';
@@ -18,14 +18,16 @@ export interface CallReport {
   readonly agent: string;
   readonly isIncoming: boolean;
   readonly progress: CallProgress;
-  /** Final response; of an incoming call too, once it was refused. 0: none yet. */
+  /** Final response status, also of a rejected incoming call. 0 until there is one. */
   readonly status: number;
   /** User part of From. */
   readonly caller: string;
   /** User part of the Request-URI. */
   readonly dialled: string;
   readonly sipCallId: string;
-  /** INVITE sent or received, 180, 2xx, end; CLOCK_MONOTONIC in ms: comparable between processes. */
+  /**
+   * Times of the INVITE, the 180, the 2xx and the end, in CLOCK_MONOTONIC ms, which is comparable between processes.
+   */
   readonly times: Readonly<Partial<Record<Moment, number>>>;
   readonly isHeld: boolean;
   /** Status codes of NOTIFYs about a transfer. */
@@ -35,26 +37,26 @@ export interface CallReport {
 }
 
 export interface CallOptions {
-  /** Undefined: of its own. */
+  /** If undefined, the call creates its own media. */
   readonly media?: UaMedia;
   readonly onOver?: () => void;
-  /** A packet each so many times 20 ms; 0: none. */
+  /** Sends one RTP packet every this many 20 ms ticks; 0 sends none. */
   readonly rtpEvery?: number;
-  /** Counted from when it is up. */
+  /** Measured from the answer. */
   readonly hangUpAfterMs?: number;
 }
 
 export interface OutgoingCall extends CallOptions {
-  /** A number, or a URI that says where it goes itself. */
+  /** A number, or a URI that includes the destination. */
   readonly to: string;
-  /** User part of To, where that is not whom `to` names. */
+  /** User part of To, if it differs from `to`. */
   readonly dialled?: string;
   /** User part of From. */
   readonly from?: string;
   readonly headers?: HeaderLines;
-  /** Offers nothing, and answers the offer that comes with the 200 (RFC 3261 13.2.1). */
-  readonly isLateOffer?: boolean;
-  /** How it ends, each provisional response before. */
+  /** Sends no offer and answers the offer in the 200 (RFC 3261 13.2.1). */
+  readonly isDelayedOffer?: boolean;
+  /** Called for each provisional response and for the final one. */
   readonly onStatus?: (status: number) => void;
 }
 
@@ -73,13 +75,13 @@ export class UaCall {
   #dialled = '';
   #times: Partial<Record<Moment, number>> = {};
   #endedBy: 'us' | 'them' | undefined;
-  /** That made an incoming call. */
+  /** The INVITE of an incoming call. */
   #invite: SipMessage | undefined;
   #isCancelled = false;
   #isReinviting = false;
-  /** We were asked for an offer: what the ACK brings is the answer. */
+  /** Set when the local offer went into a 2xx, so that the ACK carries the answer. */
   #awaitsAnswer = false;
-  #isLateOffer = false;
+  #isDelayedOffer = false;
   #onStatus: (status: number) => void = () => undefined;
   #timer: Timer | undefined;
 
@@ -90,8 +92,8 @@ export class UaCall {
     this.#onOver = options.onOver;
     this.#media = options.media ?? new UaMedia(this.#mediaOptions(options));
     const { server } = agent.options;
-    const nobody = { callId: '', localTag: '', localUri: '', remoteUri: '', target: '' };
-    this.#exchange = new DialogExchange(agent, UaDialog.calling(nobody), server);
+    const placeholder = { callId: '', localTag: '', localUri: '', remoteUri: '', target: '' };
+    this.#exchange = new DialogExchange(agent, UaDialog.calling(placeholder), server);
     this.#transfer = this.#newTransfer();
   }
 
@@ -100,7 +102,7 @@ export class UaCall {
       ...this.#agent.mediaOptions,
       ...(rtpEvery === undefined ? {} : { rtpEvery }),
       onKey: (key) => {
-        this.#tell({ event: 'key', key });
+        this.#emit({ event: 'key', key });
       },
     };
   }
@@ -125,7 +127,7 @@ export class UaCall {
     return this.#invite;
   }
 
-  /** By which messages find it. */
+  /** The Call-ID, used to match messages to this call. */
   get sipCallId(): string {
     return this.#exchange.dialog.callId;
   }
@@ -163,17 +165,20 @@ export class UaCall {
     };
   }
 
-  /** @throws when it cannot have a port for its media */
+  /**
+   * Places the call.
+   * @throws A system error if no media port can be bound.
+   */
   async call({
     to,
     from,
     dialled,
     headers = [],
-    isLateOffer = false,
+    isDelayedOffer = false,
     onStatus,
   }: OutgoingCall): Promise<void> {
     const { server, user, address } = this.#agent.options;
-    const { target, peer, ...way } = this.#agent.wayTo(to);
+    const { target, peer, ...way } = this.#agent.resolveTarget(to);
     const remoteUri = dialled === undefined ? way.remoteUri : `<sip:${dialled}@${server.address}>`;
     this.#caller = from ?? user;
     this.#dialled = userIn(target);
@@ -188,11 +193,11 @@ export class UaCall {
     this.#begin(dialog, peer);
     await this.#media.open();
     this.#mark('invite');
-    this.#isLateOffer = isLateOffer;
+    this.#isDelayedOffer = isDelayedOffer;
     const request = {
       method: 'INVITE',
-      headers: [...this.#agent.abilities, ...headers, ...(isLateOffer ? [] : SDP_HEADER)],
-      body: isLateOffer ? '' : this.#media.offer(),
+      headers: [...this.#agent.capabilityHeaders, ...headers, ...(isDelayedOffer ? [] : SDP_HEADER)],
+      body: isDelayedOffer ? '' : this.#media.offer(),
       onResponse: (response: SipMessage) => {
         this.#onInviteResponse(response);
       },
@@ -210,7 +215,7 @@ export class UaCall {
       agent: this.#agent,
       exchange: this.#exchange,
       tell: (event) => {
-        this.#tell(event);
+        this.#emit(event);
       },
       isOver: () => this.isOver,
     });
@@ -220,7 +225,7 @@ export class UaCall {
     const { status } = response;
     if (this.isOver) return;
     if (status < 200) {
-      // Sound before the answer: announcements, the carrier's ringing tone.
+      // Early media: an announcement or the carrier's ringback tone.
       if (response.body !== '') this.#media.acceptAnswer(response.body);
       if (status > 100) this.#become('ringing');
     } else if (status >= 300) {
@@ -229,7 +234,7 @@ export class UaCall {
     } else {
       this.#exchange.dialog.learn(response);
       this.#status = status;
-      if (this.#isLateOffer) {
+      if (this.#isDelayedOffer) {
         const isTaken = this.#media.acceptOffer(response.body);
         this.#exchange.ack(response, this.#media.answer());
         this.#goUp(isTaken);
@@ -242,12 +247,15 @@ export class UaCall {
     this.#onStatus(status);
   }
 
-  /** A 2xx that came again: its ACK was lost. */
+  /** Handles a retransmitted 2xx by resending the ACK. */
   onLateResponse(response: SipMessage): void {
-    this.#exchange.ackAgain(response);
+    this.#exchange.resendAck(response);
   }
 
-  /** @throws when it cannot have a port for its media */
+  /**
+   * Handles an incoming INVITE according to the policy.
+   * @throws A system error if no media port can be bound.
+   */
   async ringFor(request: SipMessage, from: HostPort, policy: Policy): Promise<void> {
     this.#isIncoming = true;
     this.#invite = request;
@@ -255,14 +263,14 @@ export class UaCall {
     this.#caller = userIn(headerOf(request, 'from'));
     this.#dialled = userIn(request.uri);
     this.#mark('invite');
-    this.#tell({ event: 'incoming', caller: this.#caller, dialled: this.#dialled, uri: request.uri });
+    this.#emit({ event: 'incoming', caller: this.#caller, dialled: this.#dialled, uri: request.uri });
     this.#exchange.respond(request, from, 100);
     await this.#media.open();
-    // Whoever called may have hung up meanwhile.
-    if (!this.isOver) this.#follow(policy);
+    // The caller may have hung up in the meantime.
+    if (!this.isOver) this.#applyPolicy(policy);
   }
 
-  #follow(policy: Policy): void {
+  #applyPolicy(policy: Policy): void {
     if (policy.kind === 'refuse') {
       this.reject(policy.status);
       return;
@@ -275,7 +283,7 @@ export class UaCall {
       this.#announce(policy);
       return;
     }
-    // Before it is sent: the other side must not have seen it earlier than we say.
+    // Record the time before sending the 180, so that the peer cannot see it earlier than reported.
     this.#become('ringing');
     if (this.#invite !== undefined) this.#exchange.respond(this.#invite, this.#exchange.peer, 180);
     if (policy.kind === 'answer')
@@ -298,7 +306,10 @@ export class UaCall {
     });
   }
 
-  /** @throws when there is nothing to answer */
+  /**
+   * Answers an incoming call.
+   * @throws Error if the call is not incoming and unanswered.
+   */
   answer(hangUpAfterMs?: number): void {
     const request = this.#invite;
     const isOpen = this.#progress === 'ringing' || this.#progress === 'calling';
@@ -315,12 +326,12 @@ export class UaCall {
     this.#goUp(true, hangUpAfterMs);
   }
 
-  /** Nothing where it is answered or over. */
+  /** Rejects an incoming call. Does nothing if it has been answered or has ended. */
   reject(status: number): void {
-    if (this.#isIncoming && this.#progress !== 'up') this.#refuse(status, 'us');
+    if (this.#isIncoming && this.#progress !== 'up') this.#sendRejection(status, 'us');
   }
 
-  /** BYE, CANCEL or a refusal. */
+  /** Ends the call with a BYE, a CANCEL or a rejection, depending on its state. */
   hangUp(): void {
     if (this.isOver) return;
     if (this.isUp) {
@@ -333,16 +344,19 @@ export class UaCall {
     }
   }
 
-  /** @param direction of the hold @returns the status of the answer */
+  /**
+   * Holds or resumes the call and returns the final status of the re-INVITE.
+   * @param direction SDP direction while on hold.
+   */
   hold(isHolding: boolean, direction: 'sendonly' | 'inactive' = 'sendonly'): Promise<number> {
-    this.#getUp();
+    this.#assertUp();
     this.#media.direction = isHolding ? direction : 'sendrecv';
     return this.reinvite();
   }
 
-  /** @returns the status of the answer */
+  /** Sends a re-INVITE and returns its final status. */
   reinvite(): Promise<number> {
-    this.#getUp();
+    this.#assertUp();
     this.#isReinviting = true;
     const { dialog } = this.#exchange;
     return new Promise((resolve) => {
@@ -356,26 +370,26 @@ export class UaCall {
         }
         resolve(response.status);
       };
-      const headers = [...this.#agent.abilities, ...SDP_HEADER];
+      const headers = [...this.#agent.capabilityHeaders, ...SDP_HEADER];
       this.#exchange.request({ method: 'INVITE', headers, body: this.#media.offer(), onResponse });
     });
   }
 
   /**
-   * @param to a number, or a URI
-   * @param replaced the call that the target replaces
-   * @returns the status of the answer
+   * Transfers the call with a REFER and returns its final status.
+   * @param to A number or a URI.
+   * @param replaced The call to replace, for an attended transfer.
    */
   refer(to: string, replaced?: UaCall): Promise<number> {
-    this.#getUp();
+    this.#assertUp();
     const replaces = replaced === undefined ? undefined : replaced.#exchange.dialog.replaces;
-    return this.#transfer.ask(to, replaces);
+    return this.#transfer.refer(to, replaces);
   }
 
-  /** Any other request in the dialog. @returns the status of the answer */
-  ask(method: string, headers: HeaderLines = [], body = ''): Promise<number> {
-    this.#getUp();
-    return this.#exchange.ask(method, headers, body);
+  /** Sends any other in-dialog request and returns its final status. */
+  request(method: string, headers: HeaderLines = [], body = ''): Promise<number> {
+    this.#assertUp();
+    return this.#exchange.requestStatus(method, headers, body);
   }
 
   onRequest(request: SipMessage, from: HostPort): void {
@@ -404,17 +418,17 @@ export class UaCall {
     }
   }
 
-  /** Media and timers end; nothing is sent any more. */
+  /** Stops media and timers without sending anything. */
   stop(): void {
     this.#timer?.cancel();
     this.#agent.options.ticker.remove(this.rtp);
     this.rtp.close();
   }
 
-  /** A CANCEL that comes after the answer changes nothing (RFC 3261 9.2). */
+  /** Handles BYE and CANCEL. A CANCEL after the answer has no effect (RFC 3261 9.2). */
   #onEnd(request: SipMessage, from: HostPort): void {
     this.#exchange.respond(request, from, 200);
-    if (this.#isIncoming && !this.isUp) this.#refuse(487, 'them');
+    if (this.#isIncoming && !this.isUp) this.#sendRejection(487, 'them');
     else if (request.method === 'BYE') this.#end('them');
   }
 
@@ -430,7 +444,7 @@ export class UaCall {
       this.#exchange.respondUntilAck(request, from, 491);
       return;
     }
-    // As carriers do, and phones that have to ask their media first.
+    // Send 100 Trying first, as carriers do, and phones that must consult their media layer.
     this.#exchange.respond(request, from, 100);
     this.#awaitsAnswer = request.body === '';
     if (this.#awaitsAnswer || this.#acceptOffer(request)) this.#accept(request, from);
@@ -441,11 +455,11 @@ export class UaCall {
     const wasHeld = this.#media.isHeld;
     if (!this.#media.acceptOffer(request.body)) return false;
     this.#exchange.dialog.refreshTarget(request);
-    if (this.#media.isHeld !== wasHeld) this.#tell({ event: wasHeld ? 'resumed' : 'held' });
+    if (this.#media.isHeld !== wasHeld) this.#emit({ event: wasHeld ? 'resumed' : 'held' });
     return true;
   }
 
-  /** 2xx with what we have to say about media. Without its ACK there is no call. */
+  /** Sends a 2xx with the SDP offer or answer, and hangs up if no ACK arrives. */
   #accept(request: SipMessage, from: HostPort): void {
     const sdp = this.#awaitsAnswer ? this.#media.offer() : this.#media.answer();
     this.#exchange.respondUntilAck(request, from, 200, sdp, () => {
@@ -453,21 +467,21 @@ export class UaCall {
     });
   }
 
-  #refuse(status: number, by: 'us' | 'them'): void {
+  #sendRejection(status: number, by: 'us' | 'them'): void {
     if (this.isOver || this.#invite === undefined) return;
     this.#status = status;
     this.#exchange.respondUntilAck(this.#invite, this.#exchange.peer, status);
     this.#end(by);
   }
 
-  #getUp(): void {
+  #assertUp(): void {
     if (!this.isUp) throw new Error(`the call "${this.id}" is not up`);
   }
 
   #goUp(hasMedia: boolean, hangUpAfterMs = this.#hangUpAfterMs): void {
     this.#become('up');
     this.#agent.options.ticker.add(this.rtp);
-    // Nothing that could be talked about with the other side.
+    // Media negotiation failed.
     if (!hasMedia) this.hangUp();
     else if (hangUpAfterMs !== undefined)
       this.#later(hangUpAfterMs, () => {
@@ -483,7 +497,7 @@ export class UaCall {
     if (this.#progress === progress) return;
     this.#progress = progress;
     this.#mark(progress);
-    this.#tell({ event: progress });
+    this.#emit({ event: progress });
   }
 
   #end(by: 'us' | 'them'): void {
@@ -492,11 +506,11 @@ export class UaCall {
     this.#endedBy = by;
     this.#mark('over');
     this.stop();
-    this.#tell({ event: 'over', status: this.#status, by });
+    this.#emit({ event: 'over', status: this.#status, by });
     this.#onOver?.();
   }
 
-  #tell(event: CallEvent): void {
+  #emit(event: CallEvent): void {
     const { name, clock, onEvent } = this.#agent.options;
     onEvent({ agent: name, call: this.id, atMs: clock.monotonicMs(), ...event });
   }

@@ -1,44 +1,44 @@
 /**
- * What user agents are told and what they tell. One JSON object a line: an order has an `id` and a `do`, its answer the
- * same `id` and a `result` or an `error`; an event has no `id` but an `event`.
+ * Commands and events of the user agent process, one JSON object per line. A command has `id` and `do`; its reply has
+ * the same `id` and a `result` or `error`; an event has `event` and no `id`.
  */
 import type { HeaderLines } from './sip-text.js';
 import type { HostPort, WireCertificate, WireProtocol } from './sip-wire.js';
 import type { OfferedCodec } from './ua-sdp.js';
 import type { Policy } from './user-agent.js';
 
-export interface AgentOrder {
-  /** Name of the agent, and its user part unless `user` says otherwise. */
+export interface OpenUaCommand {
+  /** Name of the user agent, and the default for `user`. */
   readonly agent: string;
   readonly user?: string;
   readonly address: string;
-  /** Default: a free one. */
+  /** Default: a free port. */
   readonly port?: number;
   readonly protocol?: WireProtocol;
-  /** With `tls`: for connections that are made to it. */
+  /** Server certificate for inbound connections with `tls`. */
   readonly certificate?: WireCertificate;
-  /** Where it registers and sends its calls. */
+  /** Registrar and outbound proxy. */
   readonly server: HostPort;
-  /** It registers there as well, at the same time. */
+  /** A second registrar to register with at the same time. */
   readonly backup?: HostPort;
   readonly password?: string;
   /** UUID of the device, for +sip.instance (RFC 5626). */
   readonly instance?: string;
-  /** Of its flow, with `instance`; default 1. */
+  /** reg-id of the flow, used with `instance`. Default: 1. */
   readonly regId?: number;
-  /** Its tone; a multiple of 50 from 300 to 3400. */
+  /** Frequency of the tone to send: a multiple of 50 from 300 to 3400. */
   readonly hz?: number;
-  /** A packet each so many times 20 ms; default 1, 0: none. */
+  /** Sends one RTP packet every this many 20 ms ticks; 0 sends none. Default: 1. */
   readonly rtpEvery?: number;
-  /** Sequence number of the first RTP packet; default: any. Near 65535 it wraps soon. */
+  /** Sequence number of the first RTP packet. Default: random. A value near 65535 forces an early wraparound. */
   readonly firstSequence?: number;
-  /** One of so many packets that it sends is lost on its way; default: none. */
+  /** Drops one in this many outgoing packets. Default: no loss. */
   readonly loseEvery?: number;
-  /** It speaks RTCP, and reports so often; default: it does not. */
+  /** Interval between RTCP reports. Default: no RTCP. */
   readonly rtcpEveryMs?: number;
-  /** Preferred first; default PCMA, PCMU. */
+  /** In order of preference. Default: PCMA, PCMU. */
   readonly codecs?: readonly OfferedCodec[];
-  /** Of a carrier: who registers with it, and for how long he may. */
+  /** For a carrier: the account that may register with it, and the granted expiry. */
   readonly subscriber?: {
     readonly username: string;
     readonly password: string;
@@ -46,35 +46,37 @@ export interface AgentOrder {
   };
   /** Offers SRTP. */
   readonly isSecure?: boolean;
-  /** Default: rings. */
+  /** Default: ring. */
   readonly policy?: Policy;
 }
 
-export interface CallOrder {
+export interface CallCommand {
   readonly agent: string;
-  /** A number, or a `sip:` URI, which is called where it says. */
+  /** A number, or a `sip:` URI that includes the destination. */
   readonly to: string;
-  /** User part of To, where that is not whom the Request-URI names. */
+  /** User part of To, if it differs from the Request-URI. */
   readonly dialled?: string;
   /** User part of From, for the carrier. */
   readonly from?: string;
-  /** Such as P-Asserted-Identity. */
+  /** Extra headers, such as P-Asserted-Identity. */
   readonly headers?: HeaderLines;
   readonly rtpEvery?: number;
-  /** The offer is to come from whoever answers. */
-  readonly isLateOffer?: boolean;
-  /** Counted from the answer. */
+  /** Sends the INVITE without SDP, so that the callee makes the offer. */
+  readonly isDelayedOffer?: boolean;
+  /** Measured from the answer. */
   readonly hangUpAfterMs?: number;
 }
 
-export type UaOrder =
-  /** @returns where it is reached */
-  | ({ readonly do: 'open' } & AgentOrder)
-  /** Gone without a word; its name is free. */
+export type UaCommand =
+  /** Returns the local address of the new user agent. */
+  | ({ readonly do: 'open' } & OpenUaCommand)
+  /** Closes the user agent without any signalling, and frees its name. */
   | { readonly do: 'close'; readonly agent: string }
-  /** @property expires seconds, default 120; 0: unregisters @returns final status */
+  /** Returns the final status. `expires` is in seconds and defaults to 120; 0 unregisters. */
   | { readonly do: 'register'; readonly agent: string; readonly expires?: number }
-  /** @property event such as `dialog` @property expires seconds; 0: to know it once @returns the final status */
+  /**
+   * Returns the final status. `event` is a package such as `dialog`. `expires` is in seconds; 0 fetches the state once.
+   */
   | {
       readonly do: 'subscribe';
       readonly agent: string;
@@ -82,40 +84,40 @@ export type UaOrder =
       readonly event: string;
       readonly expires: number;
     }
-  /** @returns what it was told, in its order */
+  /** Returns the received NOTIFYs in order. */
   | { readonly do: 'notices'; readonly agent: string }
-  /** @returns registrations at it, in their order */
+  /** Returns the registrations that the user agent has accepted, in order. */
   | { readonly do: 'registrations'; readonly agent: string }
   | { readonly do: 'policy'; readonly agent: string; readonly policy: Policy }
-  /** @returns id of the call */
-  | ({ readonly do: 'call' } & CallOrder)
-  /** @returns reports */
+  /** Returns the ID of the new call. */
+  | ({ readonly do: 'call' } & CallCommand)
+  /** Returns the call reports. */
   | { readonly do: 'calls'; readonly agent: string }
   | { readonly do: 'allCalls' }
-  /** @returns sums over all calls */
+  /** Returns totals over all calls. */
   | { readonly do: 'totals' }
-  /** @returns the time by the clock of reports, which is not that of other processes */
+  /** Returns the time on the clock that reports use, which differs from the clocks of other processes. */
   | { readonly do: 'now' }
-  /** @returns their last reports */
+  /** Forgets ended calls and returns their final reports. */
   | { readonly do: 'forgetEnded' }
-  /** `report` @returns its report; `invite` @returns the INVITE that came; `reinvite` @returns status */
+  /** `report` returns the call report, `invite` the received INVITE, and `reinvite` the final status. */
   | {
       readonly do: 'answer' | 'hangUp' | 'reinvite' | 'reset' | 'report' | 'invite';
       readonly call: string;
     }
-  /** Sequence numbers of its RTP, with the next few packets; 65,536 are one roll-over. */
+  /** Skips RTP sequence numbers over the next few packets; 65,536 make one rollover. */
   | { readonly do: 'skip'; readonly call: string; readonly numbers: number }
   | { readonly do: 'reject'; readonly call: string; readonly status: number }
-  /** @returns status of the re-INVITE */
+  /** Returns the final status of the re-INVITE. */
   | {
       readonly do: 'hold';
       readonly call: string;
       readonly isHolding: boolean;
       readonly direction?: 'sendonly' | 'inactive';
     }
-  /** @property replaced call of the same process, which the target shall replace @returns status of the REFER */
+  /** Returns the final status of the REFER. `replaced` is a call of the same process, for an attended transfer. */
   | { readonly do: 'refer'; readonly call: string; readonly to: string; readonly replaced?: string }
-  /** Any other request within the call @returns its status */
+  /** Sends any other in-dialog request and returns its final status. */
   | {
       readonly do: 'ask';
       readonly call: string;
@@ -123,13 +125,13 @@ export type UaOrder =
       readonly headers?: HeaderLines;
       readonly body?: string;
     }
-  /** Each for 100 ms, three in a second. Answered when all are sent. */
+  /** Sends DTMF digits of 100 ms each, three per second. Replies once all have been sent. */
   | { readonly do: 'press'; readonly call: string; readonly keys: string };
 
 export interface Totals {
   readonly calls: number;
   readonly byProgress: Readonly<Record<string, number>>;
-  /** Of calls that are over. */
+  /** Counts only ended calls. */
   readonly byStatus: Readonly<Record<string, number>>;
   readonly sent: number;
   readonly received: number;
@@ -142,21 +144,21 @@ export type CallEvent =
   | { readonly event: 'incoming'; readonly caller: string; readonly dialled: string; readonly uri: string }
   | { readonly event: 'ringing' | 'up' | 'held' | 'resumed' }
   | { readonly event: 'over'; readonly status: number; readonly by: 'us' | 'them' }
-  /** That the other side pressed. */
+  /** A DTMF digit from the peer. */
   | { readonly event: 'key'; readonly key: string }
-  /** How the transfer that we asked for goes. */
+  /** Progress of a transfer that this user agent requested. */
   | { readonly event: 'referred'; readonly status: number }
-  /** Whom we are asked to call. */
+  /** The target of a received REFER. */
   | { readonly event: 'referredTo'; readonly uri: string };
 
-interface Place {
+interface EventOrigin {
   readonly agent: string;
   /** CLOCK_MONOTONIC. */
   readonly atMs: number;
 }
 
 export type UaEvent =
-  | (Place & { readonly call: string } & CallEvent)
-  | (Place & { readonly event: 'registered'; readonly status: number })
-  /** A message, or a call that came in, was more than the agent could do. */
-  | (Place & { readonly event: 'fault'; readonly text: string });
+  | (EventOrigin & { readonly call: string } & CallEvent)
+  | (EventOrigin & { readonly event: 'registered'; readonly status: number })
+  /** Handling a message or an incoming call threw an error. */
+  | (EventOrigin & { readonly event: 'fault'; readonly text: string });

@@ -1,13 +1,13 @@
-/** Names, numbers and ways of one dialog (RFC 3261 12), in either role. Sends nothing. */
+/** Identifiers, CSeq and route set of one dialog (RFC 3261 12), as UAC or UAS. Sends nothing. */
 import { headerOf, splitValues, tagOf, uriIn, type HeaderLines, type SipMessage } from './sip-text.js';
 
 export interface DialogSides {
   readonly callId: string;
   readonly localTag: string;
-  /** In <>. */
+  /** Enclosed in <>. */
   readonly localUri: string;
   readonly remoteUri: string;
-  /** Request-URI of what is sent next. */
+  /** Request-URI of the next request. */
   readonly target: string;
 }
 
@@ -56,25 +56,25 @@ export class UaDialog {
     return this.#target;
   }
 
-  /** Number of the last request of ours. */
+  /** CSeq number of the last local request. */
   get cseq(): number {
     return this.#cseq;
   }
 
-  /** Takes tag, target and routes of the 2xx that makes the dialog. */
+  /** Takes the remote tag, target and route set from the 2xx that establishes the dialog. */
   learn(response: SipMessage): void {
     this.#remoteTag = tagOf(headerOf(response, 'to'));
     this.#routes = splitValues(response.headers.get('record-route') ?? []).toReversed();
     this.refreshTarget(response);
   }
 
-  /** A re-INVITE and its answer may move the other side (RFC 3261 12.2). */
+  /** Updates the remote target from a re-INVITE or its response (RFC 3261 12.2). */
   refreshTarget(message: SipMessage): void {
     const contact = uriIn(headerOf(message, 'contact'));
     if (contact !== '') this.#target = contact;
   }
 
-  /** Of the next request of ours. */
+  /** Increments the CSeq and returns the headers of the next request. */
   nextHeaders(method: string): HeaderLines {
     this.#cseq += 1;
     return this.headers(method, this.#cseq);
@@ -91,20 +91,20 @@ export class UaDialog {
     ];
   }
 
-  /** For Replaces (RFC 3891): how the other side of this dialog names it. */
+  /** The Replaces value (RFC 3891) that identifies this dialog to its peer. */
   get replaces(): string {
     return `${this.callId};to-tag=${this.#remoteTag};from-tag=${this.localTag}`;
   }
 }
 
-/** A dialog as Replaces names it, seen from whoever is asked to end it. */
+/** A dialog identified by a Replaces header, from the recipient's point of view. */
 export interface ReplacedDialog {
   readonly callId: string;
   readonly localTag: string;
   readonly remoteTag: string;
 }
 
-/** @returns undefined for anything that is no value of Replaces (RFC 3891 6.1) */
+/** Parses a Replaces value (RFC 3891 6.1). Returns undefined if it is malformed. */
 export function parseReplaces(value: string): ReplacedDialog | undefined {
   const [callId = '', ...parameters] = value.split(';').map((part) => part.trim());
   const find = (name: string): string | undefined =>
@@ -120,7 +120,7 @@ export interface ReferTarget {
   readonly replaces: string | undefined;
 }
 
-/** @returns undefined when there is nobody to call (RFC 3515 2.1) */
+/** Parses a Refer-To value (RFC 3515 2.1). Returns undefined if it has no valid SIP URI. */
 export function parseReferTo(value: string): ReferTarget | undefined {
   const [uri = '', headers = ''] = uriIn(value).split('?', 2);
   if (!/^sips?:/i.test(uri)) return undefined;
@@ -129,7 +129,7 @@ export function parseReferTo(value: string): ReferTarget | undefined {
   try {
     return { uri, replaces: decodeURIComponent(replaces) };
   } catch {
-    // A % with nothing behind it.
+    // Malformed percent-encoding.
     return undefined;
   }
 }

@@ -1,26 +1,26 @@
-/** User agents in a namespace of the laboratory, seen from the host. They die with whoever started them. */
+/** Host-side client of a process that runs user agents in a lab namespace. The process exits with its parent. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../cluster/base/clock.js';
 import { NODE_FLAGS } from '../../firmware-config/services/service-defaults.js';
-import { asEquipment, diesWithParent, inNamespace } from '../lab/shell.js';
+import { withHighPriority, diesWithParent, inNamespace } from '../lab/shell.js';
 import type { HostPort } from './sip-wire.js';
-import type { AgentOrder, CallOrder, Totals, UaEvent, UaOrder } from './ua-commands.js';
+import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from './ua-commands.js';
 import type { CallReport } from './ua-call.js';
 
-interface Waiting {
+interface PendingCommand {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
-const ANSWER_MS = 40_000;
+const REPLY_TIMEOUT_MS = 40_000;
 
 export class UaFarm {
   readonly #child: ChildProcess;
   readonly #clock: Clock;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingCommand>();
   readonly #listeners = new Set<(event: UaEvent) => void>();
   #lastId = 0;
 
@@ -29,10 +29,13 @@ export class UaFarm {
     this.#clock = clock;
   }
 
-  /** @param namespace undefined: here */
+  /**
+   * Starts the process and waits until it is ready.
+   * @param namespace If undefined, the process runs in the current namespace.
+   */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
     const program = fileURLToPath(new URL('ua-main.js', import.meta.url));
-    const words = diesWithParent(asEquipment([process.execPath, ...NODE_FLAGS, program]));
+    const words = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
     const [command, ...args] = namespace === undefined ? words : inNamespace(namespace, words);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     const farm = new UaFarm(child, clock);
@@ -47,7 +50,7 @@ export class UaFarm {
       });
     });
     lines.on('line', (line) => {
-      farm.#hear(line);
+      farm.#onLine(line);
     });
     child.on('exit', () => {
       for (const { reject } of farm.#waiting.values()) reject(new Error('the user agents have ended'));
@@ -56,14 +59,17 @@ export class UaFarm {
     return farm;
   }
 
-  /** @throws what the agents say, or that they say nothing */
-  order(order: UaOrder): Promise<unknown> {
+  /**
+   * Sends a command and returns its result.
+   * @throws The error that the process reports, or a timeout error.
+   */
+  command(command: UaCommand): Promise<unknown> {
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve, reject) => {
-      const timer = this.#clock.schedule(ANSWER_MS, () => {
+      const timer = this.#clock.schedule(REPLY_TIMEOUT_MS, () => {
         this.#waiting.delete(id);
-        reject(new Error(`no answer to ${JSON.stringify(order)}`));
+        reject(new Error(`no answer to ${JSON.stringify(command)}`));
       });
       const settle =
         <T>(act: (value: T) => void) =>
@@ -72,67 +78,70 @@ export class UaFarm {
           act(value);
         };
       this.#waiting.set(id, { resolve: settle(resolve), reject: settle(reject) });
-      this.#child.stdin?.write(`${JSON.stringify({ id, ...order })}\n`);
+      this.#child.stdin?.write(`${JSON.stringify({ id, ...command })}\n`);
     });
   }
 
-  /** Where to look when something shall be measured from outside. */
+  /** PID of the process, for external measurements. */
   get pid(): number | undefined {
     return this.#child.pid;
   }
 
-  /** @returns what ends it */
+  /** Adds an event listener and returns a function that removes it. */
   onEvent(listener: (event: UaEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** @returns where the agent is reached */
-  async open(order: AgentOrder): Promise<HostPort> {
-    return (await this.order({ do: 'open', ...order })) as HostPort;
+  /** Creates a user agent and returns its local address. */
+  async open(command: OpenUaCommand): Promise<HostPort> {
+    return (await this.command({ do: 'open', ...command })) as HostPort;
   }
 
-  /** @returns final status */
+  /** Registers a user agent and returns the final status. */
   async register(agent: string, expires?: number): Promise<number> {
-    const order = { do: 'register', agent, ...(expires === undefined ? {} : { expires }) } as const;
-    return (await this.order(order)) as number;
+    const command = { do: 'register', agent, ...(expires === undefined ? {} : { expires }) } as const;
+    return (await this.command(command)) as number;
   }
 
-  /** @param from user part of From @returns the id of the call */
+  /**
+   * Places a call and returns its ID.
+   * @param from User part of From.
+   */
   async call(
     agent: string,
     to: string,
     from?: string,
-    more: Omit<CallOrder, 'agent' | 'to' | 'from'> = {},
+    more: Omit<CallCommand, 'agent' | 'to' | 'from'> = {},
   ): Promise<string> {
-    const order = { do: 'call', agent, to, ...(from === undefined ? {} : { from }), ...more } as const;
-    return (await this.order(order)) as string;
+    const command = { do: 'call', agent, to, ...(from === undefined ? {} : { from }), ...more } as const;
+    return (await this.command(command)) as string;
   }
 
   async report(call: string): Promise<CallReport> {
-    return (await this.order({ do: 'report', call })) as CallReport;
+    return (await this.command({ do: 'report', call })) as CallReport;
   }
 
-  /** By the clock of reports, within a millisecond. */
+  /** Returns the current time on the clock that reports use, accurate to a millisecond. */
   async nowMs(): Promise<number> {
-    return (await this.order({ do: 'now' })) as number;
+    return (await this.command({ do: 'now' })) as number;
   }
 
   async totals(): Promise<Totals> {
-    return (await this.order({ do: 'totals' })) as Totals;
+    return (await this.command({ do: 'totals' })) as Totals;
   }
 
   async calls(agent: string): Promise<readonly CallReport[]> {
-    return (await this.order({ do: 'calls', agent })) as readonly CallReport[];
+    return (await this.command({ do: 'calls', agent })) as readonly CallReport[];
   }
 
   async allCalls(): Promise<readonly CallReport[]> {
-    return (await this.order({ do: 'allCalls' })) as readonly CallReport[];
+    return (await this.command({ do: 'allCalls' })) as readonly CallReport[];
   }
 
-  /** Those that are over, each once. */
+  /** Returns the reports of ended calls and forgets them, so each is returned once. */
   async takeEnded(): Promise<readonly CallReport[]> {
-    return (await this.order({ do: 'forgetEnded' })) as readonly CallReport[];
+    return (await this.command({ do: 'forgetEnded' })) as readonly CallReport[];
   }
 
   async stop(): Promise<void> {
@@ -142,15 +151,15 @@ export class UaFarm {
     await ended;
   }
 
-  #hear(line: string): void {
-    const told = JSON.parse(line) as UaEvent | { id: number; result?: unknown; error?: string };
-    if ('event' in told) {
-      for (const listener of this.#listeners) listener(told);
+  #onLine(line: string): void {
+    const message = JSON.parse(line) as UaEvent | { id: number; result?: unknown; error?: string };
+    if ('event' in message) {
+      for (const listener of this.#listeners) listener(message);
       return;
     }
-    const waiting = this.#waiting.get(told.id);
-    this.#waiting.delete(told.id);
-    if (told.error === undefined) waiting?.resolve(told.result);
-    else waiting?.reject(new Error(told.error));
+    const waiting = this.#waiting.get(message.id);
+    this.#waiting.delete(message.id);
+    if (message.error === undefined) waiting?.resolve(message.result);
+    else waiting?.reject(new Error(message.error));
   }
 }

@@ -1,15 +1,17 @@
 /**
- * User agents of one network namespace: reads one JSON order a line, answers each with a line under its id, and tells
- * events in lines between. Ends with its input.
+ * Runs the user agents of one network namespace. Reads one JSON command per line, replies with a line that has the same
+ * ID, and writes events on lines in between. Exits when its input ends.
  */
 import { createInterface } from 'node:readline';
 import process from 'node:process';
 import { systemRng } from '../../cluster/base/rng.js';
 import { RealClock, type Timer } from '../../cluster/base/clock.js';
 import { HostedAgents } from './hosted-agents.js';
-import type { UaOrder } from './ua-commands.js';
+import type { UaCommand } from './ua-commands.js';
 
-/** CLOCK_MONOTONIC as it is, comparable between the processes of a machine; performance.now() counts from their start. */
+/**
+ * Raw CLOCK_MONOTONIC, which is comparable between processes on one host; performance.now() counts from process start.
+ */
 class SharedClock extends RealClock {
   override monotonicMs(): number {
     const [seconds, nanoseconds] = process.hrtime();
@@ -17,7 +19,7 @@ class SharedClock extends RealClock {
   }
 }
 
-/** Each write wakes the reader, on a core that the nodes need. */
+/** Output is batched, because each write wakes the reader on a core that the nodes need. */
 const GATHER_MS = 50;
 
 const clock = new SharedClock();
@@ -41,9 +43,9 @@ const agents = new HostedAgents({ clock, rng: systemRng(), onEvent: write });
 async function answer(line: string): Promise<void> {
   let id: unknown = null;
   try {
-    const order = JSON.parse(line) as UaOrder & { readonly id: number };
-    id = order.id;
-    const result = await agents.obey(order);
+    const command = JSON.parse(line) as UaCommand & { readonly id: number };
+    id = command.id;
+    const result = await agents.execute(command);
     write({ id, result: result ?? null });
   } catch (error) {
     write({ id, error: error instanceof Error ? error.message : String(error) });

@@ -1,9 +1,9 @@
-/** Offer and answer of one call (RFC 3264), and the stream that follows from them. */
+/** SDP offer/answer of one call (RFC 3264), and the resulting RTP stream. */
 import { RtpStream, type RtpOptions } from './rtp-stream.js';
 import { MASTER_BYTES } from './srtp.js';
 import {
-  isSpoken,
-  KEY_TYPE,
+  isImplementedCodec,
+  DTMF_PAYLOAD_TYPE,
   mirrored,
   readSdp,
   writeSdp,
@@ -14,12 +14,12 @@ import {
 
 export interface MediaOptions extends RtpOptions {
   readonly address: string;
-  /** Preferred first. */
+  /** In order of preference. */
   readonly codecs: readonly OfferedCodec[];
-  /** Offers SRTP. What is answered follows the offer. */
+  /** Whether to offer SRTP. An answer always follows the offer. */
   readonly isSecure: boolean;
-  /** Its keys are tones, as behind a gateway of analogue lines: it speaks of no telephone events. */
-  readonly hasToneKeys?: boolean;
+  /** Sends DTMF in-band and does not negotiate telephone-event, like an analogue gateway. */
+  readonly hasInbandDtmf?: boolean;
 }
 
 const PAYLOAD_TYPES = { PCMU: 0, PCMA: 8 } as const;
@@ -35,7 +35,7 @@ export class UaMedia {
   #version = 0;
   #key: Buffer | undefined;
   #theirs: TheirMedia | undefined;
-  /** What we want; what is said in an answer may be less. */
+  /** The desired direction; an answer may restrict it further. */
   direction: Direction = 'sendrecv';
 
   constructor(options: MediaOptions) {
@@ -48,12 +48,12 @@ export class UaMedia {
     this.#ports = await this.rtp.open(this.#options.address);
   }
 
-  /** By the other side. */
+  /** Whether the peer has put the call on hold. */
   get isHeld(): boolean {
     return this.#theirs !== undefined && !canHear(this.#theirs.direction);
   }
 
-  /** As phones do that write a new key into each offer: it is sent with once the offer is answered. */
+  /** Generates a new SRTP key, like phones that rekey in every offer. It is used once the offer has been answered. */
   changeKey(): void {
     if (this.#key !== undefined) this.#key = this.#newKey();
   }
@@ -62,42 +62,42 @@ export class UaMedia {
     return this.#write(this.direction);
   }
 
-  /** What the other side offers. @returns false when nothing of it can be spoken */
+  /** Applies the peer's offer. Returns false if it has no supported media. */
   acceptOffer(sdp: string): boolean {
     const theirs = readSdp(sdp);
-    if (theirs === undefined || !this.#canSpeak(theirs)) return false;
+    if (theirs === undefined || !this.#isSupported(theirs)) return false;
     const before = this.#theirs;
     const isMoved =
       before !== undefined && (before.address !== theirs.address || before.port !== theirs.port);
-    // RFC 4568 7.1.4: another place, another key, and the roll-over counter begins anew.
+    // RFC 4568 7.1.4: a new address or port requires a new key and resets the rollover counter.
     const known = isMoved ? undefined : this.#key;
     this.#key = theirs.isSecure ? (known ?? this.#newKey()) : undefined;
     this.#connect(theirs);
     return true;
   }
 
-  /** To what was accepted. */
+  /** Returns the answer to the accepted offer. */
   answer(): string {
     const theirs = this.#theirs?.direction ?? 'sendrecv';
-    return this.#write(both(this.direction, mirrored(theirs)));
+    return this.#write(intersectDirections(this.direction, mirrored(theirs)));
   }
 
-  /** What the other side answers to our offer. @returns false when nothing of it can be spoken */
+  /** Applies the peer's answer. Returns false if it has no supported media. */
   acceptAnswer(sdp: string): boolean {
     const theirs = readSdp(sdp);
-    if (theirs === undefined || !this.#canSpeak(theirs)) return false;
+    if (theirs === undefined || !this.#isSupported(theirs)) return false;
     this.#connect(theirs);
     return true;
   }
 
-  #canSpeak({ codecs, isSecure, key }: TheirMedia): boolean {
-    const isCommon = codecs.some((one) => isSpoken(one) && this.#options.codecs.includes(one));
+  #isSupported({ codecs, isSecure, key }: TheirMedia): boolean {
+    const isCommon = codecs.some((one) => isImplementedCodec(one) && this.#options.codecs.includes(one));
     return isCommon && (!isSecure || key !== undefined);
   }
 
   #connect(theirs: TheirMedia): void {
     this.#theirs = theirs;
-    const codec = this.#options.codecs.filter(isSpoken).find((one) => theirs.codecs.includes(one));
+    const codec = this.#options.codecs.filter(isImplementedCodec).find((one) => theirs.codecs.includes(one));
     if (codec === undefined) return;
     this.rtp.connect({
       address: theirs.address,
@@ -105,18 +105,18 @@ export class UaMedia {
       rtcpPort: theirs.rtcpPort,
       codec,
       payloadType: PAYLOAD_TYPES[codec],
-      ownTypes: this.#options.codecs.filter(isSpoken).map((one) => PAYLOAD_TYPES[one]),
+      ownTypes: this.#options.codecs.filter(isImplementedCodec).map((one) => PAYLOAD_TYPES[one]),
       keyType: this.#keyTypeOf(theirs),
       theirKey: theirs.isSecure ? theirs.key : undefined,
       ourKey: theirs.isSecure ? this.#key : undefined,
-      // Who holds sends nothing: the relay plays the music.
+      // The holding party sends nothing, because rtpengine plays the music on hold.
       isSending: canHear(theirs.direction) && this.direction === 'sendrecv',
     });
   }
 
   #keyTypeOf(theirs: TheirMedia | undefined): number | undefined {
-    if (this.#options.hasToneKeys === true) return undefined;
-    return theirs === undefined ? KEY_TYPE : theirs.keyType;
+    if (this.#options.hasInbandDtmf === true) return undefined;
+    return theirs === undefined ? DTMF_PAYLOAD_TYPE : theirs.keyType;
   }
 
   #newKey(): Buffer {
@@ -141,8 +141,8 @@ export class UaMedia {
   }
 }
 
-/** What is left when each side allows so much. */
-function both(one: Direction, other: Direction): Direction {
+/** Returns the intersection of two directions. */
+function intersectDirections(one: Direction, other: Direction): Direction {
   const sends = one.startsWith('send') && other.startsWith('send');
   const receives = one.endsWith('recv') || one === 'recvonly';
   const receivesToo = other.endsWith('recv') || other === 'recvonly';

@@ -1,14 +1,14 @@
-/** The registration of a user agent (RFC 3261 10, RFC 5626): made, answered to its challenge, made again in time. */
+/** Registration of a user agent (RFC 3261 10, RFC 5626), with digest authentication and refresh. */
 import type { Timer } from '../../cluster/base/clock.js';
 import { headerOf, splitValues, uriIn, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 import type { UserAgent } from './user-agent.js';
 
 const CHALLENGES_MAX = 2;
-/** After a refresh that failed: a phone does not give up, and does not hammer either. */
+/** Delay after a failed refresh. A phone neither gives up nor floods the registrar. */
 const RETRY_MS = 5000;
-/** After a connection that broke: whoever has the address now is there by then. */
-const AGAIN_MS = 500;
+/** Delay after a lost connection. The new owner of the service address is ready by then. */
+const RECONNECT_DELAY_MS = 500;
 
 export class Registration {
   readonly #agent: UserAgent;
@@ -17,7 +17,7 @@ export class Registration {
   #tag = '';
   #cseq = 0;
   #refresh: Timer | undefined;
-  /** Which of several orders is the one that counts. */
+  /** Counts calls of `register`, so that only the latest one schedules a refresh. */
   #turn = 0;
   #expires = 0;
   status = 0;
@@ -27,7 +27,10 @@ export class Registration {
     this.#server = server;
   }
 
-  /** @param expires seconds @returns the final status; a 408 of our own when there was no answer */
+  /**
+   * Registers and returns the final status, or a local 408 on timeout.
+   * @param expires In seconds.
+   */
   register(expires: number): Promise<number> {
     this.#turn += 1;
     this.#expires = expires;
@@ -37,33 +40,37 @@ export class Registration {
       this.#send(expires, [], 0, (response) => {
         const { status } = response;
         this.status = status;
-        if (turn === this.#turn && expires > 0) this.#plan(expires, response);
-        this.#tell(status);
+        if (turn === this.#turn && expires > 0) this.#scheduleRefresh(expires, response);
+        this.#emit(status);
         resolve(status);
       });
     });
   }
 
-  /** The way by which it was registered has broken: nobody could call it by that (RFC 5626 4.5). */
+  /** Re-registers after the registered flow has failed, because calls can no longer arrive over it (RFC 5626 4.5). */
   onLost(peer: HostPort): void {
     const isOurs = peer.address === this.#server.address && peer.port === this.#server.port;
     if (!isOurs || this.#expires === 0 || this.status !== 200) return;
     this.status = 0;
     this.#refresh?.cancel();
-    this.#refresh = this.#agent.options.clock.schedule(AGAIN_MS, () => void this.register(this.#expires));
+    this.#refresh = this.#agent.options.clock.schedule(
+      RECONNECT_DELAY_MS,
+      () => void this.register(this.#expires),
+    );
   }
 
   close(): void {
     this.#refresh?.cancel();
   }
 
-  /** Halfway; never again where the registrar does not want us. */
-  #plan(expires: number, response: SipMessage): void {
+  /** Schedules the refresh at half the granted expiry. Stops if the registrar has rejected the credentials. */
+  #scheduleRefresh(expires: number, response: SipMessage): void {
     const { status } = response;
     if (status === 401 || status === 403 || status === 407) return;
     const granted = grantedSeconds(response, this.#agent.contactUri) ?? expires;
     const delayMs = status === 200 ? (granted * 1000) / 2 : RETRY_MS;
-    // The connection broke under this request, which went over the next one: that was the new registration.
+    // If the connection broke during this request, it was resent over a new one and already counts as the
+    // re-registration.
     this.#refresh?.cancel();
     this.#refresh = this.#agent.options.clock.schedule(delayMs, () => void this.register(expires));
   }
@@ -109,13 +116,13 @@ export class Registration {
     ];
   }
 
-  #tell(status: number): void {
+  #emit(status: number): void {
     const { name, clock, onEvent } = this.#agent.options;
     onEvent({ event: 'registered', agent: name, atMs: clock.monotonicMs(), status });
   }
 }
 
-/** What the registrar grants this contact (RFC 3261 10.2.4). Pure. */
+/** Returns the expiry that the registrar granted to this contact (RFC 3261 10.2.4). Pure. */
 export function grantedSeconds(response: SipMessage, contactUri: string): number | undefined {
   const ours = splitValues(response.headers.get('contact') ?? []).find((one) => uriIn(one) === contactUri);
   const text = /;\s*expires=(\d+)/i.exec(ours ?? '')?.[1] ?? headerOf(response, 'expires');

@@ -1,11 +1,11 @@
-/** Session descriptions of a user agent of the laboratory: one audio stream, G.711, RTP or SDES-SRTP. Pure. */
+/** SDP of the lab softphone: one audio stream with G.711, over RTP or SDES-SRTP. Pure. */
 import type { Codec } from '../../cluster/base/tone.js';
 import { MASTER_BYTES, SUITE } from './srtp.js';
 
-/** What may be offered. All but G.711 are only names here: a call that ends up with them stays silent. */
+/** Codecs that may be offered. Only G.711 is implemented; a call that negotiates another stays silent. */
 export type OfferedCodec = Codec | 'G722' | 'opus' | 'G729';
 
-/** RFC 3551 table 4; G.722 is written with 8000 although it has 16000 (4.5.2). */
+/** RFC 3551 table 4. G.722 is declared with a clock rate of 8000 although it samples at 16000 (4.5.2). */
 const CODECS: Readonly<Record<OfferedCodec, { readonly type: number; readonly map: string }>> = {
   PCMU: { type: 0, map: 'PCMU/8000' },
   PCMA: { type: 8, map: 'PCMA/8000' },
@@ -13,24 +13,24 @@ const CODECS: Readonly<Record<OfferedCodec, { readonly type: number; readonly ma
   opus: { type: 96, map: 'opus/48000/2' },
   G729: { type: 18, map: 'G729/8000' },
 };
-/** Of telephone events, as desk phones number them. */
-export const KEY_TYPE = 101;
+/** Payload type that desk phones use for telephone-event. */
+export const DTMF_PAYLOAD_TYPE = 101;
 
 export type Direction = 'sendrecv' | 'sendonly' | 'recvonly' | 'inactive';
 
 export interface OwnMedia {
   readonly address: string;
   readonly port: number;
-  /** Undefined: no RTCP is spoken. */
+  /** Undefined without RTCP. */
   readonly rtcpPort: number | undefined;
   readonly codecs: readonly OfferedCodec[];
   readonly version: number;
   readonly direction: Direction;
-  /** Undefined: RTP. */
+  /** Undefined for unencrypted RTP. */
   readonly key: Buffer | undefined;
-  /** Of telephone events; undefined: the other side has none. */
+  /** Payload type of telephone-event; undefined if the peer does not support it. */
   readonly keyType: number | undefined;
-  /** Of the crypto line that is answered. */
+  /** Tag of the crypto attribute being answered. */
   readonly cryptoTag: string;
 }
 
@@ -63,7 +63,7 @@ export interface TheirMedia {
   readonly address: string;
   readonly port: number;
   readonly rtcpPort: number;
-  /** Of ours, in their order. */
+  /** The known codecs, in the peer's order. */
   readonly codecs: readonly OfferedCodec[];
   readonly keyType: number | undefined;
   readonly direction: Direction;
@@ -79,19 +79,19 @@ const NAMES: Readonly<Record<string, OfferedCodec>> = {
   'opus/48000/2': 'opus',
 };
 
-/** Of a payload type: a static one needs no map (RFC 3551 6). */
+/** Returns the codec of a payload type. Static types need no rtpmap (RFC 3551 6). */
 function findCodec(type: string, section: string): OfferedCodec | undefined {
   const map = new RegExp(`^a=rtpmap:${type} (\\S+)`, 'm').exec(section)?.[1];
   if (map !== undefined) return NAMES[map.toLowerCase()];
   return (['PCMU', 'PCMA', 'G722'] as const).find((name) => String(CODECS[name].type) === type);
 }
 
-/** Without G.722 and Opus. */
-export function isSpoken(codec: OfferedCodec): codec is Codec {
+/** Whether the softphone can send and receive this codec (G.711 only). */
+export function isImplementedCodec(codec: OfferedCodec): codec is Codec {
   return codec === 'PCMU' || codec === 'PCMA';
 }
 
-/** The line of the stream, else that of the session (RFC 8866 5.7, 6.7). */
+/** Finds a media-level line, falling back to the session level (RFC 8866 5.7, 6.7). */
 function findIn(section: string, session: string, pattern: RegExp): string | undefined {
   return (pattern.exec(section) ?? pattern.exec(session))?.[1];
 }
@@ -102,7 +102,7 @@ function readCrypto(section: string): { readonly key: Buffer | undefined; readon
   return { key: bytes.length === MASTER_BYTES ? bytes : undefined, cryptoTag: line?.[1] ?? '1' };
 }
 
-/** @returns undefined when there is no audio in it that could be sent anywhere */
+/** Parses the peer's SDP. Returns undefined if it has no usable audio stream. */
 export function readSdp(sdp: string): TheirMedia | undefined {
   const audio = /^m=audio (\d{1,5}) (\S+) ([\d ]+)/m.exec(sdp);
   if (audio === null || Number(audio[1]) > 65_535) return undefined;
@@ -111,7 +111,7 @@ export function readSdp(sdp: string): TheirMedia | undefined {
   const [section = ''] = sdp.slice(audio.index).split(/\r?\n(?=m=)/);
   const types = formats.trim().split(/ +/);
   const keyType = /^a=rtpmap:(\d+) telephone-event\/8000/m.exec(section)?.[1];
-  // RFC 3605; without a word it is the next one.
+  // RFC 3605; without the attribute, RTCP uses the next port.
   const rtcpPort = /^a=rtcp:(\d{1,5})/m.exec(section)?.[1];
   const direction = findIn(section, session, /^a=(sendrecv|sendonly|recvonly|inactive)/m);
   return {
@@ -126,7 +126,7 @@ export function readSdp(sdp: string): TheirMedia | undefined {
   };
 }
 
-/** What is answered to a direction (RFC 3264 6.1). */
+/** Returns the answer direction for an offered direction (RFC 3264 6.1). */
 export function mirrored(direction: Direction): Direction {
   if (direction === 'sendonly') return 'recvonly';
   return direction === 'recvonly' ? 'sendonly' : direction;

@@ -1,8 +1,8 @@
-/** A subscription of a phone (RFC 6665): made once, and what it is told. */
+/** A phone's subscription (RFC 6665), which is never refreshed, and its notifications. */
 import { headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { UserAgent } from './user-agent.js';
 
-export interface ToldNotice {
+export interface ReceivedNotify {
   readonly event: string;
   /** Subscription-State. */
   readonly state: string;
@@ -11,7 +11,7 @@ export interface ToldNotice {
 
 const CHALLENGES_MAX = 2;
 
-/** @returns the final status */
+/** Sends a SUBSCRIBE and returns the final status. */
 export function subscribe(agent: UserAgent, to: string, event: string, expires: number): Promise<number> {
   const { server, user } = agent.options;
   const uri = `sip:${to}@${server.address}:${String(server.port)}`;
@@ -47,7 +47,7 @@ export function subscribe(agent: UserAgent, to: string, event: string, expires: 
   });
 }
 
-export function readNotice(request: SipMessage): ToldNotice {
+export function readNotice(request: SipMessage): ReceivedNotify {
   const [event, state] = [headerOf(request, 'event'), headerOf(request, 'subscription-state')];
   return { event, state, body: request.body };
 }

@@ -1,6 +1,6 @@
 /**
- * Transactions of a user agent (RFC 3261 17): what is sent again until it is answered, what is answered again when it
- * comes again. Knows no dialogs. INVITE and the rest, client and server, as far as a phone needs them.
+ * Transaction layer of a user agent (RFC 3261 17): retransmits requests and responses, and absorbs retransmissions. It
+ * has no knowledge of dialogs. Covers INVITE and non-INVITE, client and server, as far as a phone needs them.
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import { RecentMap } from './recent-map.js';
@@ -10,8 +10,8 @@ import type { HostPort } from './sip-wire.js';
 export const T1_MS = 500;
 const T2_MS = 4000;
 /** 64 T1: timers B, F, H, and the wait for the ACK of a 2xx. */
-export const GIVE_UP_MS = 64 * T1_MS;
-const REMEMBERED = 10_000;
+export const TRANSACTION_TIMEOUT_MS = 64 * T1_MS;
+const RECENT_MAX = 10_000;
 
 export interface ClientRequest {
   readonly method: string;
@@ -20,16 +20,16 @@ export interface ClientRequest {
   readonly headers: HeaderLines;
   readonly body: string;
   readonly to: HostPort;
-  /** Each response; a 408 of our own when none came. */
+  /** Called for each response, or with a local 408 on timeout. */
   readonly onResponse: (response: SipMessage) => void;
 }
 
 export interface TransactionsOptions {
   readonly clock: Clock;
-  /** TCP and TLS send nothing again. */
+  /** True for TCP and TLS, which need no retransmissions. */
   readonly isReliable: boolean;
   readonly send: (text: string, to: HostPort) => void;
-  /** A Via with this branch. */
+  /** Builds a Via value with this branch. */
   readonly via: (branch: string) => string;
   readonly newBranch: () => string;
 }
@@ -54,7 +54,7 @@ interface Sent {
 
 const NO_ANSWER: SipMessage = { method: '', uri: '', status: 408, headers: new Map(), body: '' };
 
-/** An ACK has the Call-ID and the number of its INVITE, whatever its branch. */
+/** Matches an ACK to its INVITE by Call-ID and CSeq number, regardless of the branch. */
 function inviteKey(message: SipMessage): string {
   return `${headerOf(message, 'call-id')} ${String(cseqOf(message).number)}`;
 }
@@ -63,45 +63,45 @@ export class Transactions {
   readonly #options: TransactionsOptions;
   readonly #pending = new Map<string, Pending>();
   readonly #unacknowledged = new Map<string, Unacknowledged>();
-  /** Last response by branch and method, for requests that come again. */
-  readonly #answered = new RecentMap<Sent>(REMEMBERED);
-  /** ACKs of failed INVITEs, for responses that come again. */
-  readonly #acks = new RecentMap<Sent>(REMEMBERED);
+  /** The last response by branch and method, for retransmitted requests. */
+  readonly #answered = new RecentMap<Sent>(RECENT_MAX);
+  /** ACKs of failed INVITEs, for retransmitted responses. */
+  readonly #acks = new RecentMap<Sent>(RECENT_MAX);
 
   constructor(options: TransactionsOptions) {
     this.#options = options;
   }
 
-  /** @returns its branch */
+  /** Starts a client transaction and returns its branch. */
   request(request: ClientRequest): string {
     return this.#begin(request, this.#options.newBranch());
   }
 
-  /** An INVITE ends with a 487 then, if the other side keeps to the rules; with a 408 of our own if not. */
+  /** Cancels an INVITE. It then ends with a 487 from a compliant peer, otherwise with a local 408. */
   cancel(branch: string): void {
     const pending = this.#pending.get(`${branch} INVITE`);
     if (pending === undefined || pending.isCancelled) return;
     pending.isCancelled = true;
-    // Not before a provisional response: the CANCEL could overtake the INVITE (RFC 3261 9.1).
+    // Wait for a provisional response, or the CANCEL could overtake the INVITE (RFC 3261 9.1).
     if (pending.hasProvisional) this.#sendCancel(pending);
   }
 
-  /** An ACK to a 2xx is of no transaction, and is sent once for each that comes. @returns it as sent */
+  /** Sends the ACK for a 2xx, which belongs to no transaction and is sent once per 2xx. Returns the message text. */
   ack(uri: string, headers: HeaderLines, to: HostPort, body = ''): string {
     const text = this.#write('ACK', uri, headers, body, this.#options.newBranch());
     this.#options.send(text, to);
     return text;
   }
 
-  /** Sent again whenever the request comes again. */
+  /** Sends a response, and resends it whenever the request is retransmitted. */
   respond(request: SipMessage, from: HostPort, text: string): void {
     this.#answered.set(`${branchOf(request)} ${request.method}`, { text, to: from });
     this.#options.send(text, from);
   }
 
   /**
-   * A final response to an INVITE: sent again until its ACK comes.
-   * @param onNoAck after 32 s
+   * Sends a final response to an INVITE and retransmits it until the ACK arrives.
+   * @param onNoAck Called after 32 s without an ACK.
    */
   respondUntilAck(request: SipMessage, from: HostPort, text: string, onNoAck: () => void): void {
     this.respond(request, from, text);
@@ -109,12 +109,14 @@ export class Transactions {
     this.#unacknowledged.get(key)?.timer?.cancel();
     const waiting: Unacknowledged = { timer: undefined };
     this.#unacknowledged.set(key, waiting);
-    // A 2xx is sent again on TCP as well: it goes from end to end (RFC 3261 13.3.1.4).
+    // A 2xx is end-to-end, so it is retransmitted over TCP as well (RFC 3261 13.3.1.4).
     const isRepeated = !this.#options.isReliable || /^SIP\/2\.0 2/.test(text);
     const again = (afterMs: number, elapsedMs: number): void => {
-      const stepMs = isRepeated ? Math.min(afterMs, GIVE_UP_MS - elapsedMs) : GIVE_UP_MS;
+      const stepMs = isRepeated
+        ? Math.min(afterMs, TRANSACTION_TIMEOUT_MS - elapsedMs)
+        : TRANSACTION_TIMEOUT_MS;
       waiting.timer = this.#options.clock.schedule(stepMs, () => {
-        if (elapsedMs + stepMs >= GIVE_UP_MS) {
+        if (elapsedMs + stepMs >= TRANSACTION_TIMEOUT_MS) {
           this.#unacknowledged.delete(key);
           onNoAck();
           return;
@@ -132,7 +134,7 @@ export class Transactions {
     this.#unacknowledged.delete(key);
   }
 
-  /** @returns whether the request has come before: what it was answered is sent again then */
+  /** Returns whether the request is a retransmission and, if so, resends the last response. */
   isRepeated(request: SipMessage): boolean {
     const sent = this.#answered.get(`${branchOf(request)} ${request.method}`);
     if (sent === undefined) return false;
@@ -140,12 +142,12 @@ export class Transactions {
     return true;
   }
 
-  /** @returns false: it is no answer to what waits for one */
+  /** Handles a response. Returns false if it matches no transaction. */
   onResponse(response: SipMessage): boolean {
     const { method } = cseqOf(response);
     const key = `${branchOf(response)} ${method}`;
     const pending = this.#pending.get(key);
-    if (pending === undefined) return this.#acknowledgeAgain(key);
+    if (pending === undefined) return this.#resendAck(key);
     if (response.status < 200) this.#onProvisional(pending);
     else {
       pending.timer?.cancel();
@@ -175,23 +177,25 @@ export class Transactions {
       isCancelled: false,
     };
     this.#pending.set(`${branch} ${method}`, pending);
-    this.#sendAgainLater(pending, T1_MS, 0);
+    this.#scheduleRetransmission(pending, T1_MS, 0);
     this.#options.send(text, to);
     return branch;
   }
 
-  #sendAgainLater(pending: Pending, afterMs: number, elapsedMs: number): void {
+  #scheduleRetransmission(pending: Pending, afterMs: number, elapsedMs: number): void {
     const { clock, isReliable, send } = this.#options;
     const { method, to } = pending.request;
-    const stepMs = isReliable ? GIVE_UP_MS : Math.min(afterMs, GIVE_UP_MS - elapsedMs);
+    const stepMs = isReliable
+      ? TRANSACTION_TIMEOUT_MS
+      : Math.min(afterMs, TRANSACTION_TIMEOUT_MS - elapsedMs);
     pending.timer = clock.schedule(stepMs, () => {
-      if (elapsedMs + stepMs >= GIVE_UP_MS) {
+      if (elapsedMs + stepMs >= TRANSACTION_TIMEOUT_MS) {
         this.#giveUp(pending);
         return;
       }
       send(pending.text, to);
       const nextMs = method === 'INVITE' ? afterMs * 2 : Math.min(afterMs * 2, T2_MS);
-      this.#sendAgainLater(pending, nextMs, elapsedMs + stepMs);
+      this.#scheduleRetransmission(pending, nextMs, elapsedMs + stepMs);
     });
   }
 
@@ -200,7 +204,10 @@ export class Transactions {
     pending.request.onResponse(NO_ANSWER);
   }
 
-  /** An INVITE that rings is not sent again and waits as long as it rings; others go on until they are answered. */
+  /**
+   * A provisional response stops the retransmission and timeout of an INVITE. Other requests are retransmitted until
+   * their final response.
+   */
   #onProvisional(pending: Pending): void {
     if (pending.request.method !== 'INVITE') return;
     if (!pending.hasProvisional) pending.timer?.cancel();
@@ -208,11 +215,11 @@ export class Transactions {
     if (pending.isCancelled) this.#sendCancel(pending);
   }
 
-  /** RFC 3261 9.1: branch, URI, From, To, Call-ID and number of the INVITE. */
+  /** RFC 3261 9.1: a CANCEL has the branch, URI, From, To, Call-ID and CSeq number of the INVITE. */
   #sendCancel(pending: Pending): void {
     const { request, branch } = pending;
     pending.timer?.cancel();
-    pending.timer = this.#options.clock.schedule(GIVE_UP_MS, () => {
+    pending.timer = this.#options.clock.schedule(TRANSACTION_TIMEOUT_MS, () => {
       this.#giveUp(pending);
     });
     if (this.#pending.has(`${branch} CANCEL`)) return;
@@ -220,7 +227,7 @@ export class Transactions {
     this.#begin({ ...request, method: 'CANCEL', headers, body: '', onResponse: () => undefined }, branch);
   }
 
-  /** RFC 3261 17.1.1.3: as the INVITE, with the To of the response. */
+  /** RFC 3261 17.1.1.3: the ACK copies the INVITE, but has the To of the response. */
   #ackFailure({ request, branch }: Pending, response: SipMessage): void {
     const headers = ofSameTransaction(request.headers, 'ACK').map(([name, value]) =>
       name === 'To' ? (['To', headerOf(response, 'to')] as const) : ([name, value] as const),
@@ -230,7 +237,7 @@ export class Transactions {
     this.#options.send(text, request.to);
   }
 
-  #acknowledgeAgain(key: string): boolean {
+  #resendAck(key: string): boolean {
     const ack = this.#acks.get(key);
     if (ack !== undefined) this.#options.send(ack.text, ack.to);
     return ack !== undefined;

@@ -1,4 +1,4 @@
-/** Transfers (RFC 3515, RFC 3891) from one call: asked for, and done when asked. */
+/** Sends and handles transfer requests in one call (RFC 3515, RFC 3891). */
 import type { DialogExchange } from './dialog-exchange.js';
 import { headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
@@ -10,7 +10,7 @@ export interface TransferOptions {
   readonly agent: UserAgent;
   readonly exchange: DialogExchange;
   readonly tell: (event: CallEvent) => void;
-  /** Nobody is told any more then. */
+  /** Whether the call has ended, after which no NOTIFY is sent. */
   readonly isOver: () => boolean;
 }
 
@@ -23,15 +23,19 @@ export class UaTransfer {
     this.#options = options;
   }
 
-  /** @param to a number, or a URI @param replaces the dialog that the target ends @returns the status of the answer */
-  ask(to: string, replaces: string | undefined): Promise<number> {
+  /**
+   * Sends a REFER and returns its final status.
+   * @param to A number or a URI.
+   * @param replaces The dialog to replace at the target.
+   */
+  refer(to: string, replaces: string | undefined): Promise<number> {
     const { agent, exchange } = this.#options;
     const uri = /^sips?:/i.test(to) ? to : `sip:${to}@${agent.options.server.address}`;
     const suffix = replaces === undefined ? '' : `?Replaces=${encodeURIComponent(replaces)}`;
-    return exchange.ask('REFER', [['Refer-To', `<${uri}${suffix}>`], ...agent.abilities]);
+    return exchange.requestStatus('REFER', [['Refer-To', `<${uri}${suffix}>`], ...agent.capabilityHeaders]);
   }
 
-  /** Accepted, tried, and told how it went. The call itself is for whoever asked to end. */
+  /** Accepts a REFER, calls the target and reports progress by NOTIFY. The transferor ends the original call. */
   onRefer(request: SipMessage, from: HostPort): void {
     const { agent, exchange, tell } = this.#options;
     const target = parseReferTo(headerOf(request, 'refer-to'));
@@ -65,7 +69,7 @@ export class UaTransfer {
       ['Event', 'refer'],
       ['Subscription-State', state],
       ['Content-Type', 'message/sipfrag;version=2.0'],
-      ...agent.abilities,
+      ...agent.capabilityHeaders,
     ];
     exchange.request({ method: 'NOTIFY', headers, body: `SIP/2.0 ${String(status)} Status\r\n` });
   }

@@ -1,21 +1,20 @@
 /**
- * A desk phone, or the carrier, of the laboratory: registers, calls, answers, holds, transfers, with media that is
- * really sent. It takes every Request-URI for its own. Whatever arrives, it goes on: what it does not understand it
- * ignores, and what goes wrong it tells as an event.
+ * A desk phone or carrier of the lab. It registers, calls, answers, holds and transfers, sends real media, and accepts
+ * any Request-URI. No input stops it: it ignores malformed messages and reports errors as events.
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Rng } from '../../cluster/base/rng.js';
 import { CarrierRegistrar } from './carrier-registrar.js';
 import { answerChallenge, chooseChallenge, type Credentials } from './digest.js';
 import type { MediaTicker } from './media-ticker.js';
-import { passMedia, type Deafness } from './passed-media.js';
+import { createHairpinMedia, type BlockedDirection } from './hairpin-media.js';
 import {
   branchOf,
   buildResponse,
   cseqOf,
   headerOf,
   parseSip,
-  placeOf,
+  endpointOf,
   splitValues,
   tagOf,
   userIn,
@@ -29,37 +28,40 @@ import type { UaEvent } from './ua-commands.js';
 import { Registration } from './ua-registration.js';
 import type { MediaOptions } from './ua-media.js';
 import type { OfferedCodec } from './ua-sdp.js';
-import { readNotice, type ToldNotice } from './ua-subscription.js';
+import { readNotice, type ReceivedNotify } from './ua-subscription.js';
 import { Transactions } from './ua-transactions.js';
 
-/** What becomes of a call that comes in. */
+/** How incoming calls are handled. */
 export type Policy =
-  /** Rings, unless `afterMs` is 0, and answers. */
+  /** Rings for `afterMs` (not at all if 0), then answers. */
   | { readonly kind: 'answer'; readonly afterMs: number; readonly hangUpAfterMs?: number }
-  /** Until it is told otherwise, or for ever. */
+  /** Rings until a command answers or rejects the call. */
   | { readonly kind: 'ring' }
   | { readonly kind: 'refuse'; readonly status: number }
-  /** Says why before it refuses, as carriers do (early media, RFC 3960). */
+  /** Plays an announcement before rejecting, as carriers do (early media, RFC 3960). */
   | { readonly kind: 'announce'; readonly forMs: number; readonly status: number }
-  /** As a carrier brings a call to a number of the house (with this beginning) back to it. Of other calls: `others`, or they ring. */
+  /**
+   * Hairpins calls to hospital numbers (those with this prefix) back to the appliance, as a carrier does. Other calls
+   * follow `others`, or ring.
+   */
   | {
       readonly kind: 'return';
       readonly prefix?: string;
-      readonly deafness?: Deafness;
+      readonly deafness?: BlockedDirection;
       readonly others?: Extract<Policy, { readonly kind: 'answer' }>;
     }
-  /** As if its power were cut. */
+  /** Neither sends nor responds, as if it had lost power. */
   | { readonly kind: 'vanish' };
 
 export interface UserAgentOptions {
   readonly name: string;
   readonly address: string;
-  /** 0: a free one. */
+  /** 0 picks a free port. */
   readonly port: number;
   readonly protocol: WireProtocol;
   readonly certificate: WireCertificate | undefined;
   readonly server: HostPort;
-  /** Where it registers as well. */
+  /** A second registrar. */
   readonly backup: HostPort | undefined;
   /** User part of its own URI. */
   readonly user: string;
@@ -73,7 +75,7 @@ export interface UserAgentOptions {
   readonly rtcpEveryMs: number;
   readonly codecs: readonly OfferedCodec[];
   readonly isSecure: boolean;
-  /** Of a carrier: who registers with it. */
+  /** For a carrier: the account that may register with it. */
   readonly subscriber: (Credentials & { readonly expiresSeconds: number }) | undefined;
   readonly policy: Policy;
   readonly clock: Clock;
@@ -91,7 +93,7 @@ export class UserAgent {
   readonly #registration: Registration;
   readonly #backup: Registration | undefined;
   readonly registrar: CarrierRegistrar | undefined;
-  readonly notices: ToldNotice[] = [];
+  readonly notices: ReceivedNotify[] = [];
   /** Call-IDs of its subscriptions. */
   readonly #subscriptions = new Set<string>();
   readonly #byDialog = new Map<string, UaCall>();
@@ -162,8 +164,8 @@ export class UserAgent {
     return `sip:${user}@${address}:${String(port)}${transport}`;
   }
 
-  /** What goes with whatever makes or moves a dialog. */
-  get abilities(): HeaderLines {
+  /** Headers for messages that create a dialog or refresh its target. */
+  get capabilityHeaders(): HeaderLines {
     return [
       ['Contact', `<${this.contactUri}>`],
       ['Allow', ALLOW],
@@ -192,17 +194,20 @@ export class UserAgent {
     return Buffer.from(this.options.rng.bytes(bytes)).toString('hex');
   }
 
-  /** NOTIFYs of this Call-ID belong to a subscription of ours. */
+  /** Accepts NOTIFYs with this Call-ID as part of a local subscription. */
   expectNotices(callId: string): void {
     this.#subscriptions.add(callId);
   }
 
-  /** Final status of the registration as it is. 0: none yet. */
+  /** Final status of the latest registration; 0 if there is none. */
   get registrationStatus(): number {
     return this.#registration.status;
   }
 
-  /** And again, in time, until it is told otherwise. @param expires seconds; 0: unregisters @returns the final status */
+  /**
+   * Registers, keeps the registration refreshed and returns the final status.
+   * @param expires In seconds; 0 unregisters.
+   */
   async register(expires: number): Promise<number> {
     const [status] = await Promise.all([
       this.#registration.register(expires),
@@ -224,10 +229,14 @@ export class UserAgent {
     return made;
   }
 
-  /** Where a call goes: a number to the server, a URI that says it in numbers to there. */
-  wayTo(to: string): { readonly target: string; readonly remoteUri: string; readonly peer: HostPort } {
+  /** Resolves a call's destination: a number goes to the server, a URI with an IP address goes to that address. */
+  resolveTarget(to: string): {
+    readonly target: string;
+    readonly remoteUri: string;
+    readonly peer: HostPort;
+  } {
     const { server } = this.options;
-    if (/^sips?:/i.test(to)) return { target: to, remoteUri: `<${to}>`, peer: placeOf(to) ?? server };
+    if (/^sips?:/i.test(to)) return { target: to, remoteUri: `<${to}>`, peer: endpointOf(to) ?? server };
     const target = `sip:${to}@${server.address}:${String(server.port)}`;
     return { target, remoteUri: `<sip:${to}@${server.address}>`, peer: server };
   }
@@ -236,7 +245,7 @@ export class UserAgent {
     return [...this.calls.values()].map((call) => call.report());
   }
 
-  /** @returns their last reports */
+  /** Forgets ended calls and returns their final reports. */
   forgetEnded(): readonly CallReport[] {
     const ended = [...this.calls.values()].filter((call) => call.isOver);
     return ended.map((call) => {
@@ -246,8 +255,8 @@ export class UserAgent {
   }
 
   /**
-   * The header that answers a challenge; none when there is nothing to answer it with.
-   * @param attempts that have failed: a second one makes sense only if the nonce was too old
+   * Returns the authorization header for a challenge, or no headers if it cannot be answered.
+   * @param attempts Number of failed attempts. A retry is made only for a stale nonce.
    */
   authorize(response: SipMessage, method: string, uri: string, attempts: number): HeaderLines {
     const { credentials } = this.options;
@@ -269,7 +278,7 @@ export class UserAgent {
     more: HeaderLines = [],
     body = '',
   ): void {
-    const headers = [...(status > 100 ? this.abilities : []), ...more];
+    const headers = [...(status > 100 ? this.capabilityHeaders : []), ...more];
     this.transactions.respond(request, from, buildResponse(request, status, toTag, headers, body));
   }
 
@@ -282,26 +291,28 @@ export class UserAgent {
     body: string,
     onNoAck: () => void,
   ): void {
-    const text = buildResponse(request, status, toTag, [...this.abilities, ...more], body);
+    const text = buildResponse(request, status, toTag, [...this.capabilityHeaders, ...more], body);
     this.transactions.respondUntilAck(request, from, text, onNoAck);
   }
 
-  /** Sends what was built before. */
+  /** Sends a serialised message. */
   send(text: string, to: HostPort): void {
     if (this.#policy.kind !== 'vanish') this.#wire?.send(text, to);
   }
 
-  /** An error of one message ends neither the agent nor the process. */
+  /**
+   * Runs `act` and reports any error as a `fault` event, so that one message cannot stop the user agent or the process.
+   */
   attempt(act: () => void | Promise<void>): void {
-    const tell = (error: unknown): void => {
+    const reportFault = (error: unknown): void => {
       const { name, clock, onEvent } = this.options;
       const text = error instanceof Error ? error.message : String(error);
       onEvent({ event: 'fault', agent: name, atMs: clock.monotonicMs(), text });
     };
     try {
-      act()?.catch(tell);
+      act()?.catch(reportFault);
     } catch (error) {
-      tell(error);
+      reportFault(error);
     }
   }
 
@@ -341,18 +352,18 @@ export class UserAgent {
       const { status, headers } = this.registrar.answer(request, from);
       this.transactions.respond(request, from, buildResponse(request, status, this.token(4), headers, ''));
     } else if (request.method !== 'ACK')
-      this.respond(request, from, statusOutside(request.method, tag), this.token(4));
+      this.respond(request, from, outOfDialogStatus(request.method, tag), this.token(4));
   }
 
   #onInvite(request: SipMessage, from: HostPort): void {
     const unknown = splitValues(request.headers.get('require') ?? []).filter((one) => one !== 'replaces');
     if (unknown.length > 0) {
-      this.#refuse(request, from, 420, [['Unsupported', unknown.join(', ')]]);
+      this.#reject(request, from, 420, [['Unsupported', unknown.join(', ')]]);
       return;
     }
     const replaces = headerOf(request, 'replaces');
     const replaced = replaces === '' ? undefined : this.#findReplaced(replaces);
-    if (replaces !== '' && replaced === undefined) this.#refuse(request, from, 481);
+    if (replaces !== '' && replaced === undefined) this.#reject(request, from, 481);
     else this.attempt(() => this.#takeCall(request, from, replaced));
   }
 
@@ -372,12 +383,12 @@ export class UserAgent {
       call.reject(500);
       throw error;
     }
-    // RFC 3891 3: whoever is replaced hears it from us.
+    // RFC 3891 3: the recipient of Replaces sends a BYE on the replaced dialog.
     if (call.isUp) replaced?.hangUp();
   }
 
-  async #returnCall(request: SipMessage, from: HostPort, deafness: Deafness): Promise<void> {
-    const [inside, outside] = passMedia({ ...this.mediaOptions, onKey: () => undefined }, deafness);
+  async #returnCall(request: SipMessage, from: HostPort, deafness: BlockedDirection): Promise<void> {
+    const [inside, outside] = createHairpinMedia({ ...this.mediaOptions, onKey: () => undefined }, deafness);
     const back: { call?: UaCall } = {};
     const call = this.#newCall({
       media: inside,
@@ -407,7 +418,7 @@ export class UserAgent {
     });
   }
 
-  #refuse(request: SipMessage, from: HostPort, status: number, more: HeaderLines = []): void {
+  #reject(request: SipMessage, from: HostPort, status: number, more: HeaderLines = []): void {
     this.respondUntilAck(request, from, status, this.token(4), more, '', () => undefined);
   }
 
@@ -435,9 +446,9 @@ function dialogKey(callId: string, localTag: string): string {
   return `${callId} ${localTag}`;
 }
 
-/** What is answered to a request that belongs to no call. */
-function statusOutside(method: string, toTag: string): number {
+/** Returns the response status for a request that matches no call. */
+function outOfDialogStatus(method: string, toTag: string): number {
   if (method === 'OPTIONS' || method === 'MESSAGE') return 200;
-  // Message-waiting and BLF come without a subscription that we would know of.
+  // MWI and BLF notifications may be unsolicited.
   return method === 'NOTIFY' && toTag === '' ? 200 : 481;
 }

@@ -1,9 +1,9 @@
-/** The arguments of `npm run bench` and `npm run soak`. Pure. */
+/** Parses the command-line arguments of `npm run bench` and `npm run soak`. Pure. */
 import { parseArgs } from 'node:util';
 
 export interface BenchArguments {
   readonly kind: 'bench' | 'soak';
-  /** Undefined lists what there is. */
+  /** Name of the benchmark to run. If undefined, the available benchmarks are listed. */
   readonly name: string | undefined;
   readonly trials: number | undefined;
   readonly quick: boolean;
@@ -30,7 +30,10 @@ function parsed(args: readonly string[]) {
   }
 }
 
-/** @throws BenchUsageError for anything that is not understood */
+/**
+ * Parses the command line.
+ * @throws BenchUsageError for an unknown option or an invalid value.
+ */
 export function parseBenchArguments(args: readonly string[]): BenchArguments {
   const { values, positionals } = parsed(args);
   if (positionals.length > 1) throw new BenchUsageError(`one name, not ${String(positionals.length)}`);

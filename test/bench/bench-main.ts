@@ -1,7 +1,9 @@
 /**
- * `npm run bench -- <name> [--trials N] [--quick] [--json]`, and `npm run soak -- <name>` with the longer programs.
- * Ends with 0 when every declared metric has samples and the bench did not fail, 1 otherwise, 2 for arguments that
- * make no sense (and lists the benches), 130 after Ctrl-C.
+ * Entry point of `npm run bench -- <name> [--trials N] [--quick] [--json]` and of `npm run soak -- <name>`, which runs
+ * the long tests.
+ *
+ * Exit codes: 0 if the benchmark succeeded and every declared metric has samples, 1 otherwise, 2 for invalid arguments
+ * (the available benchmarks are listed), 130 after Ctrl-C.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +14,7 @@ import { jsonLine, tableLines } from './report.js';
 const EXIT_USAGE = 2;
 const EXIT_STOPPED = 130;
 
-/** The programs of one kind: name -> address of the compiled module. */
+/** Finds all benchmarks or all soak tests. Returns the URL of each compiled module, keyed by name. */
 function discover(kind: BenchArguments['kind']): Map<string, string> {
   const folder = new URL(`../${kind}/`, import.meta.url);
   const files = existsSync(folder) ? readdirSync(fileURLToPath(folder)) : [];
@@ -35,7 +37,11 @@ function isBench(value: unknown): value is Bench {
   );
 }
 
-/** @throws BenchUsageError when there is no such program; TypeError when it is none */
+/**
+ * Imports the named benchmark.
+ * @throws BenchUsageError if it does not exist.
+ * @throws TypeError if the module is not a valid benchmark.
+ */
 async function load({ kind, name }: BenchArguments): Promise<Bench> {
   const known = discover(kind);
   const address = name === undefined ? undefined : known.get(name);
@@ -61,7 +67,9 @@ function stopOnSignal(): AbortSignal {
   return stop.signal;
 }
 
-/** Progress and problems beside the result: with --json nothing else may be the last line. */
+/**
+ * Returns the writer for progress lines. With --json they go to stderr, so that the result is the last line on stdout.
+ */
 function printer(json: boolean): (line: string) => void {
   const stream = json ? process.stderr : process.stdout;
   return (line) => stream.write(`${line}\n`);
@@ -79,15 +87,15 @@ async function main(): Promise<number> {
   const args = parseBenchArguments(process.argv.slice(2));
   const bench = await load(args);
   const stop = stopOnSignal();
-  const surroundings = { nowMs: () => performance.now(), say: printer(args.json), stop };
-  const end = await runBench(bench, planBench(bench, args), surroundings);
+  const environment = { nowMs: () => performance.now(), say: printer(args.json), stop };
+  const end = await runBench(bench, planBench(bench, args), environment);
   report(bench, args, end);
   if (stop.aborted) return EXIT_STOPPED;
   return end.problems.length === 0 ? 0 : 1;
 }
 
 try {
-  // Not by itself: what a bench left open must not keep a finished one from ending.
+  // Exit explicitly, so that a handle leaked by the benchmark cannot keep the process alive.
   process.exit(await main());
 } catch (error) {
   if (!(error instanceof BenchUsageError)) throw error;

@@ -1,6 +1,6 @@
 /**
- * Calls through trunk, queue and seat, over both nodes at once: how long until the seat rings, how many fail, what one
- * costs. Nobody speaks: what media costs is rtpengine's.
+ * Sends calls through trunk, queue and seat on both nodes at once. Measures the time until a seat rings, the number of
+ * failed calls and the CPU time per call. The parties send no RTP, because media load falls on rtpengine.
  */
 import { getSpace } from '../../ops/lab/box-plan.js';
 import { BenchHospital, type Load, type Reports } from '../support/box/bench-hospital.js';
@@ -31,9 +31,9 @@ export const metrics: Metrics = {
 export const trials = { full: 3, quick: 1 };
 
 const SEATS = 120;
-/** More than emergencies talk at a time: 6 a second for 2 s each, and what it takes to offer them. */
+/** Exceeds the number of concurrent emergency calls: 6 per second for 2 s each, plus the time needed to offer them. */
 const EMERGENCY_SEATS = 40;
-/** How many a second; and which of them is an emergency, so that a run has 300 of them. */
+/** Call rate and share of emergency calls, chosen so that a run has 300 emergencies. */
 const FULL: Load = { callsPerSecond: 50, emergencyEvery: 8 };
 const STEADY: Load = { callsPerSecond: 20, emergencyEvery: 4 };
 const SECONDS = { full: 60, quick: 20 };

@@ -1,6 +1,7 @@
 /**
- * Emergencies for which no call control answers (continuity rule 19b): how long a caller waits until it rings somewhere.
- * Each trial: call control of a dies, then stands still, then that of both nodes; a carrier calls a meanwhile.
+ * Measures the time to ringing for emergency calls that call control does not answer (continuity rule 19b). In each
+ * trial a carrier calls node a in three situations: call control on a is killed, it is stalled, and it is stalled on
+ * both nodes.
  */
 import type { Box } from '../../ops/lab/box.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
@@ -24,10 +25,10 @@ export const metrics: Metrics = {
 export const trials = { full: 6, quick: 2 };
 
 const CALLS = 10;
-const CALL_EVERY_MS = 100;
-const RING_MS_MAX = 6000;
-/** Below the watchdog of 10 s. */
-const STANDS_MS = 8000;
+const CALL_INTERVAL_MS = 100;
+const RING_TIMEOUT_MS = 6000;
+/** Duration of a stall. Must stay below the watchdog timeout of 10 s. */
+const STALL_MS = 8000;
 const TRIAL_MS_MAX = 60_000;
 
 export async function run(context: BenchContext): Promise<void> {
@@ -52,24 +53,27 @@ export async function run(context: BenchContext): Promise<void> {
   });
 }
 
-/** A machine with too much to do moves an address; a partner without one rings nobody. */
-async function bringHome(box: Box): Promise<void> {
+/**
+ * Moves each service address back to its home node. An overloaded host can cause a failover, and a partner that holds
+ * no address does not ring any seat.
+ */
+async function failBack(box: Box): Promise<void> {
   const holders = await findHolders(box);
   for (const [index, home] of SITE_NODES.entries()) if (holders[index] !== home) await box.move(home, home);
 }
 
 async function whileHung(box: Box, nodes: readonly string[], act: () => Promise<number>): Promise<number> {
-  await until('call control answers', () => isQuiet(box), 30_000);
-  await bringHome(box);
-  const standing = Promise.all(nodes.map((node) => box.freezeService(node, 'calls', STANDS_MS)));
-  await until('call control stands still', () => areFrozen(box, nodes), 2000);
+  await until('call control responds and has no calls', () => isQuiet(box), 30_000);
+  await failBack(box);
+  const stalls = Promise.all(nodes.map((node) => box.freezeService(node, 'calls', STALL_MS)));
+  await until('call control is frozen', () => areFrozen(box, nodes), 2000);
   const lost = await act();
-  await standing;
+  await stalls;
   return lost;
 }
 
 async function isQuiet(box: Box): Promise<boolean> {
-  const calls = await Promise.all(SITE_NODES.map((node) => box.askCalls(node, 'calls')));
+  const calls = await Promise.all(SITE_NODES.map((node) => box.requestCallControl(node, 'calls')));
   return calls.every((list) => (list as readonly unknown[]).length === 0);
 }
 
@@ -78,20 +82,25 @@ async function areFrozen(box: Box, nodes: readonly string[]): Promise<boolean> {
   return seen.every(({ services }) => services.find((one) => one.name === 'calls')?.isFrozen === true);
 }
 
-/** @returns how many rang nowhere */
+/**
+ * Places `CALLS` emergency calls and records the time to ringing of each.
+ * @returns The number of calls that never rang.
+ */
 async function measure(context: BenchContext, trunk: UaFarm, metric: string): Promise<number> {
   const ids: string[] = [];
   for (let count = 0; count < CALLS; count += 1) {
     ids.push(await trunk.call('carrier', '01065129120', `1390000${String(1000 + count)}`));
-    await clock.sleep(CALL_EVERY_MS);
+    await clock.sleep(CALL_INTERVAL_MS);
   }
   const placed = async (): Promise<readonly CallReport[]> =>
     (await trunk.calls('carrier')).filter(({ id }) => ids.includes(id));
   const hasRung = ({ times }: CallReport): boolean => times.ringing !== undefined;
-  await until('all ring', async () => (await placed()).every(hasRung), RING_MS_MAX).catch(() => undefined);
+  await until('all ring', async () => (await placed()).every(hasRung), RING_TIMEOUT_MS).catch(
+    () => undefined,
+  );
   const calls = await placed();
   for (const { times } of calls)
     if (times.ringing !== undefined) context.add(metric, times.ringing - (times.invite ?? times.ringing));
-  for (const id of ids) await trunk.order({ do: 'hangUp', call: id });
+  for (const id of ids) await trunk.command({ do: 'hangUp', call: id });
   return calls.filter((call) => !hasRung(call)).length;
 }

@@ -1,8 +1,10 @@
 /**
- * Samples into figures. Percentiles are nearest-rank: the p-th percentile of n sorted samples is number
- * ceil(p / 100 * n), counted from 1. So each figure is a value that was measured, never one between two of them;
- * with few samples p95 and p99 are the maximum (p95 below 20, p99 below 100), and the median of an even number
- * is the lower one of the two in the middle.
+ * Computes summary statistics from samples.
+ *
+ * Percentiles use the nearest-rank method: the p-th percentile of n sorted samples is sample number ceil(p / 100 * n),
+ * counting from 1. Every figure is therefore a measured value and is never interpolated. With few samples p95 and p99
+ * equal the maximum (p95 below 20 samples, p99 below 100), and the median of an even number of samples is the lower of
+ * the two middle values.
  */
 
 export interface Figure {
@@ -17,28 +19,32 @@ export interface Figure {
 }
 
 export interface Metric {
-  /** "ms", "calls/s", ... */
+  /** Unit of the samples, such as "ms" or "calls/s". */
   readonly unit: string;
-  /** What is measured from when to when, as a sentence. */
+  /** One sentence that describes what is measured, with its start and end points. */
   readonly help: string;
 }
 
 export type Metrics = Readonly<Record<string, Metric>>;
 
 /**
- * @param sorted ascending, at least one
- * @param percent above 0, up to 100
- * @throws RangeError otherwise
+ * Returns a nearest-rank percentile.
+ * @param sorted At least one sample, in ascending order.
+ * @param percent Greater than 0 and at most 100.
+ * @throws RangeError if there are no samples or `percent` is out of range.
  */
 export function nearestRank(sorted: readonly number[], percent: number): number {
   if (!(percent > 0 && percent <= 100)) throw new RangeError(`no percentile: ${String(percent)}`);
-  // First multiplied, then divided: 0.95 * 20 is a little more than 19 in binary.
+  // Multiply before dividing: in floating point, 0.95 * 20 is slightly more than 19.
   const value = sorted[Math.ceil((percent * sorted.length) / 100) - 1];
   if (value === undefined) throw new RangeError('a percentile of no samples');
   return value;
 }
 
-/** @throws RangeError for no samples */
+/**
+ * Summarises samples, rounded to three decimals.
+ * @throws RangeError if there are no samples.
+ */
 export function figureOf(unit: string, samples: readonly number[]): Figure {
   const sorted = [...samples].sort((a, b) => a - b);
   const at = (percent: number): number => Math.round(nearestRank(sorted, percent) * 1000) / 1000;
@@ -46,8 +52,8 @@ export function figureOf(unit: string, samples: readonly number[]): Figure {
   return { unit, n: sorted.length, min, median: at(50), p95: at(95), p99: at(99), max: at(100) };
 }
 
-/** The samples of one run, by metric. */
-export class SampleBook {
+/** Collects the samples of one run by metric. */
+export class SampleCollector {
   readonly #metrics: Metrics;
   readonly #samples = new Map<string, number[]>();
 
@@ -56,7 +62,10 @@ export class SampleBook {
     for (const name of Object.keys(metrics)) this.#samples.set(name, []);
   }
 
-  /** @throws RangeError for a metric that is not declared, or a value that is no finite number */
+  /**
+   * Records a sample.
+   * @throws RangeError if the metric is not declared or the value is not a finite number.
+   */
   add(metric: string, value: number): void {
     const samples = this.#samples.get(metric);
     if (samples === undefined) throw new RangeError(`the metric "${metric}" is not declared`);
@@ -64,12 +73,12 @@ export class SampleBook {
     samples.push(value);
   }
 
-  /** Declared metrics without a sample. */
+  /** Returns the declared metrics that have no samples. */
   missing(): string[] {
     return [...this.#samples].filter(([, samples]) => samples.length === 0).map(([name]) => name);
   }
 
-  /** Metrics with samples, in the order of their declaration. */
+  /** Returns the statistics of every metric that has samples, in declaration order. */
   figures(): Record<string, Figure> {
     return Object.fromEntries(
       [...this.#samples]

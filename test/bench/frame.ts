@@ -1,48 +1,55 @@
 /**
- * What every bench and every soak has in common: trials, samples, a deadline that ends it in good order, a report.
+ * The harness shared by all benchmarks and soak tests: trials, samples, a deadline with orderly shutdown, and the
+ * report.
  *
- * A bench is a module `test/bench/<name>.bench.ts` (a soak: `test/soak/<name>.soak.ts`) that exports `name`,
- * `metrics` and `run`, and may export `trials` and `deadlineMs`. It measures, the frame judges only whether there
- * is something to report; the bars are in the documents. A soak that sees a bar broken throws.
+ * A benchmark is a module `test/bench/<name>.bench.ts` (a soak test: `test/soak/<name>.soak.ts`) that exports `name`,
+ * `metrics` and `run`, and optionally `trials` and `deadlineMs`. The harness only checks that every metric has samples;
+ * the performance targets are in the documentation. A soak test throws when it misses a target.
  */
-import { SampleBook, type Figure, type Metrics } from './figures.js';
+import { SampleCollector, type Figure, type Metrics } from './figures.js';
 
 export interface BenchContext {
   readonly trials: number;
   readonly quick: boolean;
-  /** @throws RangeError for an undeclared metric or a value that is no finite number */
+  /**
+   * Records a sample.
+   * @throws RangeError if the metric is not declared or the value is not a finite number.
+   */
   readonly add: (metric: string, value: number) => void;
-  /** Progress, for whoever watches. */
+  /** Prints a progress line. */
   readonly say: (line: string) => void;
-  /** Aborted when the time is up or somebody stops the bench: finish the trial, clean up, return. */
+  /**
+   * Aborted at the deadline or when the user stops the run. The benchmark should then finish its trial, clean up and
+   * return.
+   */
   readonly signal: AbortSignal;
-  /** Milliseconds until `signal` is aborted by the deadline; begin no trial that takes longer. */
+  /** Milliseconds until the deadline aborts `signal`. Do not start a trial that takes longer. */
   readonly remainingMs: () => number;
 }
 
 export interface Bench {
   readonly name: string;
   readonly metrics: Metrics;
-  /** How many trials without --trials; default 20, and 5 with --quick. */
+  /** Number of trials when --trials is not given. Defaults to 20, or 5 with --quick. */
   readonly trials?: { readonly full: number; readonly quick: number };
-  /** For the whole run without --quick; default 30 minutes, for a soak 2 hours. */
+  /** Time limit for the whole run without --quick. Defaults to 30 minutes, or 2 hours for a soak test. */
   readonly deadlineMs?: number;
-  /** With --quick, clean-up and report included; default 4 minutes. */
+  /** Time limit with --quick, including cleanup and report. Defaults to 4 minutes. */
   readonly quickMs?: number;
   readonly run: (context: BenchContext) => Promise<void>;
 }
 
-/** The promise of --quick, clean-up and report included. */
+/** Default time limit with --quick, including cleanup and report. */
 export const QUICK_MS = 240_000;
 const DEADLINE_MS = { bench: 30 * 60_000, soak: 2 * 60 * 60_000 };
-/** Between the abort and giving up on a bench that does not return. */
+/** Grace period between the abort and giving up on a benchmark that does not return. */
 const CLEAN_UP_MS = 20_000;
 const DEFAULT_TRIALS = { full: 20, quick: 5 };
 
 export interface BenchPlan {
   readonly trials: number;
   readonly quick: boolean;
-  /** From the start of the process to the abort, and to giving up. */
+  /** When to abort the run and when to give up on it, both measured from process start. */
   readonly abortAtMs: number;
   readonly giveUpAtMs: number;
 }
@@ -53,7 +60,7 @@ export interface BenchRequest {
   readonly quick: boolean;
 }
 
-/** How long and how often. Pure. */
+/** Computes the number of trials and the deadlines of a run. Pure. */
 export function planBench(bench: Bench, request: BenchRequest): BenchPlan {
   const { full, quick } = bench.trials ?? DEFAULT_TRIALS;
   const totalMs = request.quick
@@ -69,15 +76,15 @@ export function planBench(bench: Bench, request: BenchRequest): BenchPlan {
 
 export interface BenchEnd {
   readonly figures: Readonly<Record<string, Figure>>;
-  /** Why the figures are not to be believed; empty when they are. */
+  /** Reasons why the figures are invalid. Empty if the run succeeded. */
   readonly problems: readonly string[];
 }
 
-/** What surrounds a run; all times count from the same moment. */
-export interface BenchSurroundings {
+/** The dependencies of a run. `nowMs` uses the same time origin as the plan. */
+export interface BenchEnvironment {
   readonly nowMs: () => number;
   readonly say: (line: string) => void;
-  /** Somebody stops the run. */
+  /** Aborted when the user stops the run. */
   readonly stop: AbortSignal;
 }
 
@@ -85,7 +92,10 @@ function messageOf(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-/** Aborts `signal` when the time is up or the run is stopped; rejects `gaveUp` when that did not help. */
+/**
+ * Aborts `signal` at the deadline or when the run is stopped, and rejects `gaveUp` if the benchmark still does not
+ * return.
+ */
 class Deadline {
   readonly signal: AbortSignal;
   readonly gaveUp: Promise<never>;
@@ -93,7 +103,7 @@ class Deadline {
   #giveUpTimer: NodeJS.Timeout;
   readonly #timeUp = new AbortController();
 
-  constructor(plan: BenchPlan, { nowMs, stop }: BenchSurroundings) {
+  constructor(plan: BenchPlan, { nowMs, stop }: BenchEnvironment) {
     this.signal = AbortSignal.any([this.#timeUp.signal, stop]);
     this.#abortTimer = setTimeout(() => {
       this.#timeUp.abort(new Error('the time of the bench is up'));
@@ -122,7 +132,7 @@ class Deadline {
   }
 }
 
-/** @returns why the run failed; an error that is only the abort coming back is no failure */
+/** Runs the benchmark and returns its errors. Rethrowing the abort reason does not count as an error. */
 async function problemsOfRun(bench: Bench, context: BenchContext, deadline: Deadline): Promise<string[]> {
   try {
     await Promise.race([bench.run(context), deadline.gaveUp]);
@@ -133,20 +143,20 @@ async function problemsOfRun(bench: Bench, context: BenchContext, deadline: Dead
   }
 }
 
-/** Runs one bench; never throws. */
+/** Runs one benchmark. Never throws; failures are returned in `problems`. */
 export async function runBench(
   bench: Bench,
   plan: BenchPlan,
-  surroundings: BenchSurroundings,
+  environment: BenchEnvironment,
 ): Promise<BenchEnd> {
-  const { nowMs, say, stop } = surroundings;
-  const book = new SampleBook(bench.metrics);
-  const deadline = new Deadline(plan, surroundings);
+  const { nowMs, say, stop } = environment;
+  const samples = new SampleCollector(bench.metrics);
+  const deadline = new Deadline(plan, environment);
   const context: BenchContext = {
     trials: plan.trials,
     quick: plan.quick,
     add: (metric, value) => {
-      book.add(metric, value);
+      samples.add(metric, value);
     },
     say,
     signal: deadline.signal,
@@ -160,6 +170,6 @@ export async function runBench(
   deadline.cancel();
   if (deadline.isTimeUp) say('its time was up: the figures are of fewer trials');
   if (stop.aborted) problems.push('it was stopped');
-  problems.push(...book.missing().map((metric) => `no sample for the declared metric "${metric}"`));
-  return { figures: book.figures(), problems };
+  problems.push(...samples.missing().map((metric) => `no sample for the declared metric "${metric}"`));
+  return { figures: samples.figures(), problems };
 }

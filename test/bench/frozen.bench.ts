@@ -1,7 +1,7 @@
 /**
- * The live state of b stands still again and again while calls come in at both nodes: how much later seats ring for callers of a,
- * whose answers wait for the word of b (continuity rule 12), than before it stood still for the first time. Who calls while it
- * comes back belongs to no time.
+ * Freezes Redis on node b repeatedly while calls arrive at both nodes. Node a holds its SIP responses until b
+ * acknowledges them (continuity rule 12), so this measures how much later seats ring for callers of a than before the
+ * first freeze. Calls that arrive while Redis is recovering are not counted in any phase.
  */
 import type { Box } from '../../ops/lab/box.js';
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
@@ -24,40 +24,48 @@ export const metrics: Metrics = {
   laterAddedMs: { unit: 'ms', help: 'p99 after that, less p99 of the time before' },
   silentCalls: { unit: 'calls', help: 'callers of a for whom no seat rang, of all times' },
 };
-/** How often it stands still. */
+/** Number of freezes. */
 export const trials = { full: 60, quick: 20 };
 export const quickMs = 300_000;
 
 interface Size {
   readonly load: Load;
-  /** The time before. */
+  /** Duration of the baseline phase before the first freeze. */
   readonly beforeMs: number;
   readonly seats: number;
 }
 
-/** The bar is of 50 calls a second; a machine of two cores carries 20 safely. */
+/** The performance target is defined at 50 calls per second. A two-core machine sustains 20 reliably. */
 const FULL: Size = { load: { callsPerSecond: 50, emergencyEvery: Infinity }, beforeMs: 60_000, seats: 120 };
 const QUICK: Size = { load: { callsPerSecond: 20, emergencyEvery: Infinity }, beforeMs: 20_000, seats: 80 };
-/** Of the first calls, which find every process cold. */
+/** Calls in this initial period are not counted, because every process is still cold. */
 const WARM_UP_MS = 3000;
 const FIRST_MS = 100;
-const STILL_MS = 2000;
-const EVERY_MS = 5070;
-/** In which some answers are due at a. */
-const LOOK_MS = 300;
-const LOOKS_MAX = 5;
+const STALL_MS = 2000;
+const STALL_INTERVAL_MS = 5070;
+/** Long enough for node a to send several responses. */
+const POLL_INTERVAL_MS = 300;
+const POLLS_MAX = 5;
 
-/** How many answers the engine of a sent with the word of b, and without. */
+/**
+ * Returns how many responses the SIP engine of node a sent with (`ack`) and without (`alone`) an acknowledgement from
+ * b.
+ */
 async function countHeld(box: Box): Promise<{ readonly ack: number; readonly alone: number }> {
-  const status = (await box.askEngine('a', 'status')) as { readonly held: { ack: number; alone: number } };
+  const status = (await box.requestEngine('a', 'status')) as {
+    readonly held: { ack: number; alone: number };
+  };
   return status.held;
 }
 
-/** A node that had no answer for a while waits for none; then there is nothing to measure. */
+/**
+ * Checks that node a waits for acknowledgements from b. A node that has received none for a while stops waiting, and
+ * there is then nothing to measure.
+ */
 async function waitsForPartner(box: Box): Promise<boolean> {
   let before = await countHeld(box);
-  for (let look = 0; look < LOOKS_MAX; look += 1) {
-    await clock.sleep(LOOK_MS);
+  for (let poll = 0; poll < POLLS_MAX; poll += 1) {
+    await clock.sleep(POLL_INTERVAL_MS);
     const now = await countHeld(box);
     if (now.ack > before.ack && now.alone === before.alone) return true;
     before = now;
@@ -65,8 +73,11 @@ async function waitsForPartner(box: Box): Promise<boolean> {
   return false;
 }
 
-/** Both Redis of b: its own facts, and its copy of those of a. @returns when, by the clock of reports */
-async function freezeAgain(
+/**
+ * Repeatedly freezes both Redis instances of node b: its own live state and its replica of node a.
+ * @returns The start time of each freeze, on the clock used in call reports.
+ */
+async function freezeRepeatedly(
   context: BenchContext,
   box: Box,
   phones: UaFarm,
@@ -74,31 +85,31 @@ async function freezeAgain(
 ): Promise<readonly number[]> {
   const frozenMs: number[] = [];
   for (let time = 0; time < context.trials; time += 1) {
-    await clock.sleep(Math.max(0, startMs + time * EVERY_MS - clock.monotonicMs()));
+    await clock.sleep(Math.max(0, startMs + time * STALL_INTERVAL_MS - clock.monotonicMs()));
     if (!(await waitsForPartner(box))) {
       context.say('a does not wait for b: nothing to measure this time');
       continue;
     }
     frozenMs.push(await phones.nowMs());
     await Promise.all(
-      ['redis-own', 'redis-partner'].map((service) => box.freezeService('b', service, STILL_MS)),
+      ['redis-own', 'redis-partner'].map((service) => box.freezeService('b', service, STALL_MS)),
     );
   }
   return frozenMs;
 }
 
-type Time = 'beforeMs' | 'firstMs' | 'laterMs';
+type Phase = 'beforeMs' | 'firstMs' | 'laterMs';
 
-function timeOf(invitedMs: number, rangMs: number, frozenMs: readonly number[]): Time | undefined {
+function phaseOf(invitedMs: number, rangMs: number, frozenMs: readonly number[]): Phase | undefined {
   const last = frozenMs.findLast((ms) => ms <= invitedMs);
   if (last === undefined) return rangMs < (frozenMs[0] ?? Infinity) ? 'beforeMs' : undefined;
   const sinceMs = invitedMs - last;
   if (sinceMs < FIRST_MS) return 'firstMs';
-  return sinceMs < STILL_MS ? 'laterMs' : undefined;
+  return sinceMs < STALL_MS ? 'laterMs' : undefined;
 }
 
 function addCalls(context: BenchContext, { trunk, seats }: Reports, frozenMs: readonly number[]): void {
-  const samples: Readonly<Record<Time, number[]>> = { beforeMs: [], firstMs: [], laterMs: [] };
+  const samples: Readonly<Record<Phase, number[]>> = { beforeMs: [], firstMs: [], laterMs: [] };
   const invitesMs = [...trunk.values()].map(({ times }) => times.invite ?? Infinity);
   const warmMs = invitesMs.reduce((one, other) => Math.min(one, other), Infinity) + WARM_UP_MS;
   const silent: string[] = [];
@@ -107,11 +118,11 @@ function addCalls(context: BenchContext, { trunk, seats }: Reports, frozenMs: re
     if (agent !== 'carrier-a' || invitedMs === undefined || invitedMs < warmMs) continue;
     if (rangMs === undefined) silent.push(`${progress}, status ${String(status)}`);
     else {
-      const time = timeOf(invitedMs, rangMs, frozenMs);
+      const time = phaseOf(invitedMs, rangMs, frozenMs);
       if (time !== undefined) samples[time].push(rangMs - invitedMs);
     }
   }
-  const p99 = (time: Time): number =>
+  const p99 = (time: Phase): number =>
     nearestRank(
       samples[time].toSorted((one, other) => one - other),
       99,
@@ -133,8 +144,8 @@ export async function run(context: BenchContext): Promise<void> {
     context.say(`${String(seats)} seats are ready`);
     const firstMs = WARM_UP_MS + beforeMs;
     const [reports, frozenMs] = await Promise.all([
-      hospital.run(load, Math.ceil((firstMs + context.trials * EVERY_MS) / 1000)),
-      freezeAgain(context, box, phones, clock.monotonicMs() + firstMs),
+      hospital.run(load, Math.ceil((firstMs + context.trials * STALL_INTERVAL_MS) / 1000)),
+      freezeRepeatedly(context, box, phones, clock.monotonicMs() + firstMs),
     ]);
     addCalls(context, reports, frozenMs);
   });

@@ -1,14 +1,15 @@
 /**
- * The box itself: how long it takes to start and to stop, how long an address is silent when its node dies, how long
- * the store takes no write when its leader dies, how long a node needs to be back.
+ * Measures the lab site itself: start and stop time, how long a service address is unreachable when its node fails, how
+ * long the store rejects writes when its leader fails, and how long a node takes to rejoin.
  *
- * Each trial kills the node that leads the store and owns the address that is pinged. A write that was under way at
- * the moment of the death may still be acknowledged; the pause is the longest time without one after the death.
+ * Each trial kills the node that is both the store leader and the owner of the pinged address. A write in flight at
+ * that moment may still be acknowledged, so the write pause is the longest interval without an acknowledgement after
+ * the failure.
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
 import { BoxTraces } from '../support/box/box-traces.js';
-import { longestSilenceMs, PingWatch } from '../support/box/ping-watch.js';
+import { longestSilenceMs, PingMonitor } from '../support/box/ping-watch.js';
 import { StoreWriter } from '../support/box/store-writer.js';
 import {
   clock,
@@ -41,13 +42,13 @@ export const metrics: Metrics = {
 export const trials = { full: 20, quick: 5 };
 export const deadlineMs = 30 * 60_000;
 
-/** A trial with everything it waits for. */
+/** Upper bound for one trial, including all its waits. */
 const TRIAL_MS_MAX = 40_000;
-/** Starts and stops besides the one that carries the trials. */
+/** Number of start and stop cycles. The last one runs the trials. */
 const STARTS = { full: 5, quick: 1 };
-/** Before and after a death, so that the silence stands between replies. */
+/** Delay around a node failure, so that the outage has ping replies on both sides. */
 const SETTLE_MS = 500;
-const AFTER_DEATH_MS = 2500;
+const AFTER_FAILURE_MS = 2500;
 
 async function timed(work: () => Promise<unknown>): Promise<number> {
   const startMs = clock.monotonicMs();
@@ -55,7 +56,10 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
   return clock.monotonicMs() - startMs;
 }
 
-/** DR leads after about half of all deaths; its rqlited is then restarted until a site node leads. */
+/**
+ * Makes a primary-site node the store leader. DR wins about half of the elections after a failure; its rqlited is then
+ * restarted until a or b leads.
+ */
 async function ensureSiteLeader(box: Box): Promise<SiteNodeId> {
   for (let attempt = 0; attempt < 20; attempt += 1) {
     const leader = await findLeader(box);
@@ -69,23 +73,27 @@ async function ensureSiteLeader(box: Box): Promise<SiteNodeId> {
 async function killLeader(box: Box, context: BenchContext): Promise<void> {
   const victim = await ensureSiteLeader(box);
   await until('everything is in sync', () => isEverythingInSync(box), 15_000);
-  const ping = new PingWatch(box, SERVICE_ADDRESSES[victim]);
+  const ping = new PingMonitor(box, SERVICE_ADDRESSES[victim]);
   const writer = new StoreWriter(box, NODE_ADDRESSES[partnerOf(victim)] ?? '');
   try {
-    await until('the writer writes', () => Promise.resolve(writer.acksMs.length > 20), 10_000);
-    await clock.sleep(SETTLE_MS);
-    const [deathWallMs, deathMs] = [clock.wallMs(), clock.monotonicMs()];
-    await box.kill(victim);
-    await clock.sleep(AFTER_DEATH_MS);
-    const report = await ping.stop();
-    context.add('vipMoveMs', longestSilenceMs(report, deathWallMs, deathWallMs + AFTER_DEATH_MS));
     await until(
-      'the store takes writes',
-      () => Promise.resolve(writer.findAckAfter(deathMs + 100) !== undefined),
+      'the store acknowledges the first writes',
+      () => Promise.resolve(writer.acksMs.length > 20),
+      10_000,
+    );
+    await clock.sleep(SETTLE_MS);
+    const [failureWallMs, failureMs] = [clock.wallMs(), clock.monotonicMs()];
+    await box.kill(victim);
+    await clock.sleep(AFTER_FAILURE_MS);
+    const report = await ping.stop();
+    context.add('vipMoveMs', longestSilenceMs(report, failureWallMs, failureWallMs + AFTER_FAILURE_MS));
+    await until(
+      'the store accepts writes again',
+      () => Promise.resolve(writer.findAckAfter(failureMs + 100) !== undefined),
       15_000,
     );
-    const after = writer.acksMs.filter((ackMs) => ackMs > deathMs);
-    const gaps = after.map((ackMs, index) => ackMs - (index === 0 ? deathMs : (after[index - 1] ?? 0)));
+    const after = writer.acksMs.filter((ackMs) => ackMs > failureMs);
+    const gaps = after.map((ackMs, index) => ackMs - (index === 0 ? failureMs : (after[index - 1] ?? 0)));
     context.add('storeWritePauseMs', Math.max(...gaps));
   } finally {
     writer.stop();
@@ -94,7 +102,7 @@ async function killLeader(box: Box, context: BenchContext): Promise<void> {
 }
 
 async function bringBack(box: Box, victim: SiteNodeId, context: BenchContext): Promise<void> {
-  const ping = new PingWatch(box, SERVICE_ADDRESSES[victim]);
+  const ping = new PingMonitor(box, SERVICE_ADDRESSES[victim]);
   await clock.sleep(SETTLE_MS);
   const startWallMs = clock.wallMs();
   context.add(

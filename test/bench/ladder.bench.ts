@@ -1,6 +1,7 @@
 /**
- * Emergencies on the rungs of continuity rule 19 on which call control answers (the other one: fallback.bench.ts): how soon
- * it rings, and whether both hear each other. Each trial is ten callers within a second on each rung.
+ * Measures emergency calls at each level of continuity rule 19 where call control still answers (fallback.bench.ts
+ * covers the remaining level): the time to ringing, and whether there is two-way audio. Each trial places ten calls
+ * within one second at each level.
  */
 import type { Box } from '../../ops/lab/box.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
@@ -27,25 +28,28 @@ export const metrics: Metrics = {
 export const trials = { full: 6, quick: 2 };
 
 const CALLS = 10;
-const CALL_EVERY_MS = 100;
-/** At either site; the first of a is busy. */
+const CALL_INTERVAL_MS = 100;
+/** Seats per node. One more than the number of calls, because the first seat of node a is busy. */
 const SEATS = CALLS + 1;
 const EMERGENCY = '01065129120';
 const DR_ADDRESS = '10.78.0.11';
-/** Longer than ten callers need, and shorter than the node service waits before it starts a relay anew (ADR 36). */
-const STANDS_MS = 4500;
-/** Below the 15 s after which the outside line would answer in place of a seat. */
-const HEARD_MS_MAX = 10_000;
-const CALM_MS_MAX = 30_000;
+/**
+ * Duration of a freeze: longer than ten calls need, and shorter than the node service waits before it restarts
+ * rtpengine (ADR 36).
+ */
+const STALL_MS = 4500;
+/** Below the 15 s after which the external line would answer instead of a seat. */
+const AUDIO_TIMEOUT_MS = 10_000;
+const RECOVERY_TIMEOUT_MS = 30_000;
 const CARRIERS = { a: SERVICE_ADDRESSES.a, b: SERVICE_ADDRESSES.b, d: DR_ADDRESS } as const;
 
 interface Rung {
   readonly metric: string;
-  /** Whom the carrier calls. */
+  /** The node that the carrier calls. */
   readonly node: keyof typeof CARRIERS;
-  /** Service of that node that stands still meanwhile. */
+  /** The service on that node that is frozen during the calls. */
   readonly frozen?: string;
-  /** The carrier's own line answers, and no seat. */
+  /** True if the carrier's external line answers instead of a seat. */
   readonly isOutside?: boolean;
 }
 
@@ -66,11 +70,12 @@ class LadderBench {
     const { trials: times, signal, say } = this.#context;
     for (let trial = 0; trial < times && !signal.aborted; trial += 1) {
       const { node, frozen } = rung;
-      const standing = frozen === undefined ? undefined : this.#box.freezeService(node, frozen, STANDS_MS);
-      if (frozen !== undefined) await until('it stands still', () => this.#isFrozen(node, frozen), STANDS_MS);
+      const stall = frozen === undefined ? undefined : this.#box.freezeService(node, frozen, STALL_MS);
+      if (frozen !== undefined)
+        await until('the service is frozen', () => this.#isFrozen(node, frozen), STALL_MS);
       await this.#call(rung);
-      await standing;
-      await until('all is well again', () => this.#isCalm(node), CALM_MS_MAX);
+      await stall;
+      await until('the node has recovered', () => this.#hasRecovered(node), RECOVERY_TIMEOUT_MS);
       for (const farm of [this.#phones, this.#trunk]) await farm.takeEnded();
     }
     say(rung.metric);
@@ -80,7 +85,7 @@ class LadderBench {
     const ids: string[] = [];
     for (let count = 0; count < CALLS; count += 1) {
       ids.push(await this.#trunk.call(`carrier-${node}`, EMERGENCY, `1390000${String(1000 + count)}`));
-      await clock.sleep(CALL_EVERY_MS);
+      await clock.sleep(CALL_INTERVAL_MS);
     }
     const [takers, takerHz] = isOutside ? [this.#trunk, CARRIER_HZ] : [this.#phones, SEAT_HZ];
     const patients = async (): Promise<readonly CallReport[]> =>
@@ -92,14 +97,17 @@ class LadderBench {
         (await patients()).filter((call) => hears(call, takerHz)).length,
         (await taken()).filter((call) => hears(call, CARRIER_HZ)).length,
       );
-    await until('all hear', async () => (await countHeard()) === CALLS, HEARD_MS_MAX).catch(() => undefined);
-    const unheard = CALLS - (await countHeard());
-    this.#context.add('unheardCalls', unheard);
-    if (unheard > 0) this.#context.say(`${metric}: ${String(unheard)} unheard`);
-    // The caller hears ringing before anything rings; whoever is rung answers at once.
+    await until('all hear', async () => (await countHeard()) === CALLS, AUDIO_TIMEOUT_MS).catch(
+      () => undefined,
+    );
+    const withoutAudio = CALLS - (await countHeard());
+    this.#context.add('unheardCalls', withoutAudio);
+    if (withoutAudio > 0) this.#context.say(`${metric}: ${String(withoutAudio)} unheard`);
+    // The caller gets ringback before any phone rings. Phones answer immediately, so the answer time stands in for the
+    // ring time.
     for (const { times } of await patients())
       if (times.up !== undefined) this.#context.add(metric, times.up - (times.invite ?? times.up));
-    for (const call of ids) await this.#trunk.order({ do: 'hangUp', call });
+    for (const call of ids) await this.#trunk.command({ do: 'hangUp', call });
   }
 
   async #isFrozen(node: string, service: string): Promise<boolean> {
@@ -107,8 +115,8 @@ class LadderBench {
     return services.some(({ name: one, isFrozen }) => one === service && isFrozen);
   }
 
-  async #isCalm(node: string): Promise<boolean> {
-    const status = await this.#box.askCalls(node, 'status');
+  async #hasRecovered(node: string): Promise<boolean> {
+    const status = await this.#box.requestCallControl(node, 'status');
     const { calls, isMediaReachable } = status as { calls: number; isMediaReachable: boolean };
     return calls === 0 && isMediaReachable && isEverythingInSync(this.#box);
   }
@@ -132,7 +140,7 @@ export async function run(context: BenchContext): Promise<void> {
     };
     const bench = new LadderBench(context, box, phones, trunk);
     await staff('a', SERVICE_ADDRESSES.a);
-    await phones.order({ do: 'policy', agent: '8001', policy: { kind: 'refuse', status: 486 } });
+    await phones.command({ do: 'policy', agent: '8001', policy: { kind: 'refuse', status: 486 } });
     await bench.climb({ metric: 'partnerSeatRingMs', node: 'b' });
     await bench.climb({ metric: 'noRelayRingMs', node: 'a', frozen: 'rtpengine' });
     await bench.climb({ metric: 'noLiveStateRingMs', node: 'a', frozen: 'redis-own' });

@@ -1,4 +1,7 @@
-/** Calls that talk for minutes: what rtpengine loses of their packets, beside a stream that does not pass it. */
+/**
+ * Measures packet loss through rtpengine on calls that last several minutes, compared with a direct stream that
+ * bypasses it.
+ */
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { largeHospital, largeSeats, PASSWORD, PIN } from '../support/box/large-hospital.js';
@@ -20,14 +23,14 @@ export const trials = { full: 1, quick: 1 };
 
 const CALLS = { full: 200, quick: 40 };
 const SECONDS = { full: 300, quick: 20 };
-/** A packet each 100 ms: 200 calls of 50 packets a second are more than the senders on this machine can make. */
+/** One packet every 100 ms. The test machine cannot generate 50 packets per second for 200 calls. */
 const RTP_EVERY = 5;
 const MAIN = '01065129000';
-/** Seats that take emergencies alone. */
+/** Seats reserved for emergency calls. */
 const RESERVED = 2;
 const PHONE_ADDRESSES = 16;
 
-class Talk {
+class MediaLoad {
   readonly #phones: UaFarm;
   readonly #trunk: UaFarm;
 
@@ -37,7 +40,7 @@ class Talk {
   }
 
   async open(calls: number): Promise<void> {
-    for (const [index, { extension, node, callTaker }] of largeSeats(calls + RESERVED)
+    for (const [index, { extension, node, agent }] of largeSeats(calls + RESERVED)
       .slice(RESERVED)
       .entries()) {
       await this.#phones.open({
@@ -49,7 +52,7 @@ class Talk {
         server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       });
       await this.#phones.register(extension, 3600);
-      await this.#phones.call(extension, `*11*${callTaker}*${PIN}#`);
+      await this.#phones.call(extension, `*11*${agent}*${PIN}#`);
     }
     for (const [index, node] of SITE_NODES.entries())
       await this.#trunk.open({
@@ -89,10 +92,10 @@ class Talk {
     );
     for (const farm of [this.#phones, this.#trunk])
       for (const { id, progress } of await farm.allCalls())
-        if (progress === 'up') await farm.order({ do: 'reset', call: id });
+        if (progress === 'up') await farm.command({ do: 'reset', call: id });
   }
 
-  /** Both sides of each that talks. */
+  /** Returns the reports of both parties of every connected call. */
   async calls(): Promise<readonly CallReport[]> {
     const all = await this.#all();
     return all.filter(
@@ -117,16 +120,16 @@ function sum(calls: readonly CallReport[], what: 'sent' | 'lost'): number {
 export async function run(context: BenchContext): Promise<void> {
   const [calls, seconds] = context.quick ? [CALLS.quick, SECONDS.quick] : [CALLS.full, SECONDS.full];
   await withBenchBox(largeHospital(calls + RESERVED, RESERVED / 2), async (_box, phones, trunk) => {
-    const talk = new Talk(phones, trunk);
-    await talk.open(calls);
-    await talk.dial(calls);
+    const load = new MediaLoad(phones, trunk);
+    await load.open(calls);
+    await load.dial(calls);
     context.say(`${String(calls)} calls talk for ${String(seconds)} s`);
     await clock.sleep(seconds * 1000);
-    const talking = await talk.calls();
+    const talking = await load.calls();
     context.add('heldCalls', calls);
     context.add('brokenCalls', calls - talking.length / 2);
     context.add('sentPackets', sum(talking, 'sent'));
     context.add('lostPackets', sum(talking, 'lost'));
-    context.add('besideLostPackets', sum(await talk.beside(), 'lost'));
+    context.add('besideLostPackets', sum(await load.beside(), 'lost'));
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Five hundred phones are registered, as at every desk of a hospital: UDP, TCP and TLS, at both service addresses. A node dies:
- * how soon do phones ring that are called then, and how many more registrations come than usual?
+ * Registers 500 phones, one for every desk of a hospital, over UDP, TCP and TLS at both service addresses. After a node
+ * failure it measures how soon a called phone rings and how much the registration rate rises.
  */
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
@@ -28,11 +28,11 @@ const CALLED = 25;
 const PHONE_ADDRESSES = 16;
 const PROTOCOLS = ['udp', 'tcp', 'tls'] as const;
 const AT_ONCE = 20;
-/** Renewed after half of it. */
+/** Phones refresh their registration after half of this time. */
 const EXPIRES_SECONDS = 60;
 const WINDOW_MS = 30_000;
-const CALL_EVERY_MS = 40;
-const RING_MS_MAX = 5000;
+const CALL_INTERVAL_MS = 40;
+const RING_TIMEOUT_MS = 5000;
 const TRIAL_MS_MAX = 120_000;
 
 async function plugIn(phones: UaFarm, { extension, node }: LargeSeat, index: number): Promise<void> {
@@ -52,7 +52,7 @@ async function plugIn(phones: UaFarm, { extension, node }: LargeSeat, index: num
   if (status !== 200) throw new Error(`${extension} cannot register: ${String(status)}`);
 }
 
-/** From a phone at the node that lives; another phone each time. */
+/** Calls a sample of the phones, each from a different phone registered at the surviving node. */
 async function callSome(context: BenchContext, phones: UaFarm, seats: readonly LargeSeat[]): Promise<void> {
   const callers = seats.filter(({ node }, index) => node === 'b' && index % PROTOCOLS.length === 0);
   const called = seats.filter((seat) => !callers.includes(seat));
@@ -62,21 +62,21 @@ async function callSome(context: BenchContext, phones: UaFarm, seats: readonly L
     const [from, to] = [callers[count], called[count * step]];
     if (from === undefined || to === undefined) break;
     calls.push({ id: await phones.call(from.extension, to.extension), to: to.extension });
-    await clock.sleep(CALL_EVERY_MS);
+    await clock.sleep(CALL_INTERVAL_MS);
   }
-  await clock.sleep(RING_MS_MAX);
+  await clock.sleep(RING_TIMEOUT_MS);
   let unreached = 0;
   for (const { id, to } of calls) {
     const { times, agent } = await phones.report(id);
     const sentMs = times.invite ?? 0;
-    // The same two may have spoken after the death before.
+    // Ignore calls between the same two phones from an earlier trial.
     const rungMs = (await phones.calls(to))
       .filter(({ caller, isIncoming }) => isIncoming && caller === agent)
       .map(({ times: { invite = 0 } }) => invite)
       .find((inviteMs) => inviteMs >= sentMs);
     if (rungMs === undefined) unreached += 1;
     else context.add('ringMs', rungMs - sentMs);
-    await phones.order({ do: 'hangUp', call: id });
+    await phones.command({ do: 'hangUp', call: id });
   }
   context.add('unreached', unreached);
 }

@@ -1,9 +1,9 @@
-/** The result of a bench as one line of JSON, or as a table. Pure. */
+/** Formats the result of a benchmark as one line of JSON or as a table. Pure. */
 import type { Figure, Metrics } from './figures.js';
 
 type Figures = Readonly<Record<string, Figure>>;
 
-/** The one object that --json ends with. */
+/** Returns the JSON object that is printed as the last line with --json. */
 export function jsonLine(name: string, quick: boolean, figures: Figures): string {
   return JSON.stringify({ name, quick, figures });
 }

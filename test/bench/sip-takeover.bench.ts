@@ -1,6 +1,6 @@
 /**
- * A node dies with 500 calls up, and its partner goes on with them: how long that takes from the moment it has the
- * address. Noticing the death is not part of it (the bench "lab" measures that).
+ * Kills a node that has 500 established calls and measures how long its partner takes to adopt them once it holds the
+ * service address. Failure detection is not included; the "lab" benchmark measures that.
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
@@ -30,7 +30,7 @@ async function measure(context: BenchContext, lab: TakeoverLab): Promise<void> {
   await lab.phones.do('establish', { count: CALLS, engine: lab.at('a') });
   await lab.waitForDialogs('b', 'a', CALLS);
   await lab.kill('a');
-  const deathMs = clock.monotonicMs();
+  const failureMs = clock.monotonicMs();
   await lab.addAddress('b', SERVICE_ADDRESSES.a);
   const ownedMs = clock.monotonicMs();
   const { readMs, dialogs } = (await lab.takeOver('b', 'a', 2)) as { readMs: number; dialogs: number };
@@ -39,7 +39,7 @@ async function measure(context: BenchContext, lab: TakeoverLab): Promise<void> {
   context.add('takeoverReadMs', readMs);
   await lab.node('b').application.do('adopt');
   await lab.phones.do('first');
-  context.add('takeoverFirstExchangeMs', clock.monotonicMs() - deathMs);
+  context.add('takeoverFirstExchangeMs', clock.monotonicMs() - failureMs);
 }
 
 export async function run(context: BenchContext): Promise<void> {

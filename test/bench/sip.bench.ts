@@ -1,7 +1,7 @@
 /**
- * The SIP engine under calls: what a call costs in CPU time of the engine and of the drachtio-srf application, how long
- * a caller waits for the answer, what a call that stands costs in memory. SIPp calls and is called; everything runs on
- * this machine over loopback, so that whatever else runs here is in the figures.
+ * Measures the SIP engine under load: CPU time per call in the engine and in the drachtio-srf application, call setup
+ * time, and memory per established call. SIPp is both caller and callee. Everything runs on one machine over loopback,
+ * so other load on it affects the figures.
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
@@ -40,13 +40,13 @@ export const deadlineMs = 30 * 60_000;
 
 const CALLEE_PORT = 25_060;
 const HELD_CALLS = 1000;
-/** SIPp sends more datagrams than the engine takes from a stranger. */
+/** SIPp exceeds the engine's rate limit for unknown sources, so loopback is trusted. */
 const CONFIG = { limits: { trustedSources: ['127.0.0.0/8'] }, log: { level: 'warn' } };
 
 interface Setting {
   readonly engine: EngineProcess;
   readonly application: ApplicationProcess;
-  /** Undefined where the application answers itself. */
+  /** Undefined when the application answers the calls itself. */
   readonly callee: Sipp | undefined;
 }
 
@@ -145,7 +145,7 @@ function plans({ quick }: BenchContext): readonly Plan[] {
   ];
 }
 
-/** What is compiled on the first calls is no cost of a call. */
+/** Keeps JIT compilation during the first calls out of the per-call cost. */
 const WARM_UP: Load = { callsPerSecond: 200, seconds: 10 };
 
 async function measure(plan: Plan, context: BenchContext): Promise<void> {
@@ -166,7 +166,7 @@ async function measure(plan: Plan, context: BenchContext): Promise<void> {
   });
 }
 
-/** All calls stand at once before the first one ends. */
+/** Measures memory per call. The hold time is long enough for all calls to be established before the first one ends. */
 async function measureMemory(context: BenchContext): Promise<void> {
   await withSetting('uas', async (setting) => {
     await load(setting, WARM_UP);

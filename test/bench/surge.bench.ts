@@ -1,8 +1,9 @@
 /**
- * Three times as many people call as can be served: how soon a reserved seat rings for an emergency, in the site in a box and
- * in the simulation of the same rules. Time runs 30 times faster than in a hospital, and one call in ten is an emergency,
- * five times the usual share: only so are there 300 of them within minutes, and the reserve has more to bear than it ever
- * will.
+ * Offers three times as many calls as the agents can handle and measures how soon a reserved seat rings for an
+ * emergency, both in a lab site and in a simulation of the same rules.
+ *
+ * To collect 300 emergencies within minutes, time runs 30 times faster than in a hospital and one call in ten is an
+ * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
@@ -34,16 +35,19 @@ const RULES: SurgeRules = {
   handlingMs: 180_000,
   erlang: 67.5,
   emergencyShare: 0.1,
-  // Somebody always waits; more of them would only hear music.
+  // The queue is never empty at this load; further callers would only hear music on hold.
   waitingMax: 20,
 };
 const EMERGENCIES = { full: 310, quick: 60 };
 const SIMULATED = 2000;
 const TRIAL_MS_MAX = 310_000;
 const SOON_MS = 10_000;
-/** After the last emergency, for those that still wait. */
+/** Time allowed after the last emergency call for those still waiting. */
 const LAST_MS = 3000;
-/** Of call control, counted by the clock of the machine: in the surge nobody is free to ring everywhere, and nobody answers outside. */
+/**
+ * ACD settings, in unscaled time. The escalations are postponed, because in the surge no seat is free for ring-all and
+ * no external line answers.
+ */
 const dispatch = {
   reserve: RULES.reserve,
   emergencyRingAllAfterMs: 60_000,
@@ -54,12 +58,12 @@ class Surge {
   readonly #phones: UaFarm;
   readonly #trunk: UaFarm;
   readonly #rng = seededRng('surge');
-  /** By the number of the caller, until a seat rings for him. */
+  /** Numbers of the ordinary callers for which no seat has rung yet. */
   readonly #waiting = new Set<string>();
   readonly #numbers = new Map<string, string>();
-  /** When the first seat rang, by the number of the caller. */
+  /** When the first seat rang, by caller number. */
   readonly #rangMs = new Map<string, number>();
-  /** When emergencies called, by their number. */
+  /** When each emergency call was placed, by caller number. */
   readonly #calledMs = new Map<string, number>();
   #calls = 0;
   refused = 0;
@@ -69,7 +73,7 @@ class Surge {
     this.#trunk = trunk;
   }
 
-  /** @returns how long each emergency waited, ms of this machine */
+  /** Runs the surge and returns the waiting time of each emergency call, in unscaled milliseconds. */
   async run(emergencies: number, signal: AbortSignal): Promise<readonly number[]> {
     const ends = [
       this.#phones.onEvent((event) => {
@@ -88,7 +92,7 @@ class Surge {
     }
     await clock.sleep(LAST_MS);
     for (const end of ends) end();
-    // Nobody has rung for some of them yet: they wait as long as we have.
+    // An emergency call for which no seat has rung counts as an infinite wait.
     return [...this.#calledMs].map(([number, calledMs]) => (this.#rangMs.get(number) ?? Infinity) - calledMs);
   }
 
@@ -116,7 +120,7 @@ class Surge {
     } else if (event.event === 'up') {
       const { call } = event;
       clock.schedule(drawExponential(this.#rng, RULES.handlingMs / SCALE), () => {
-        this.#phones.order({ do: 'hangUp', call }).catch(() => undefined);
+        this.#phones.command({ do: 'hangUp', call }).catch(() => undefined);
       });
     }
   }
@@ -134,7 +138,7 @@ function percentSoon(waitsMs: readonly number[]): number {
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  // Before the box is there: it needs both cores.
+  // Run the simulation before the lab site starts, because the lab site needs both cores.
   const simulated = await new SurgeModel(RULES, seededRng('surge')).run(SIMULATED);
   context.add('simulatedWithin10s', percentSoon(simulated.slice(SIMULATED / 10)));
   const seats = Math.ceil(RULES.seats / SITE_NODES.length);

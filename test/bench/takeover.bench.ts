@@ -1,7 +1,7 @@
 /**
- * A node dies with calls in every state, again and again, of power, of its cable, or by standing still: what is lost of
- * them, how much of the talk, and what can be done with them afterwards. Only calls that the dead node had count. Packets
- * are counted by their sequence numbers, never by a clock.
+ * Fails a node repeatedly (power loss, unplugged cable or stall) while it has calls in every state. Measures how many
+ * calls are lost, how much audio is lost, and whether the calls can still be operated afterwards. Only calls owned by
+ * the failed node count. Packets are counted by sequence number, never by time.
  */
 import type { Box } from '../../ops/lab/box.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
@@ -94,21 +94,24 @@ const TRIAL_MS_MAX = 90_000;
 const RING_MS_MAX = 1500;
 const HEARD_MS = 2500;
 const GAP_MS = 150;
-const ASK_EVERY_MS = 40;
-const ASK_FOR_MS = 1000;
+const PROBE_INTERVAL_MS = 40;
+const PROBE_DURATION_MS = 1000;
 const ANSWER_MS_MAX = 8000;
-/** Each question takes from what is measured. */
-const KNOWN_EVERY_MS = 100;
+/** Poll slowly, because each request loads the node that is being measured. */
+const POLL_INTERVAL_MS = 100;
 const AT_ONCE = 10;
 
-type Death = 'power' | 'cable' | 'frozen';
-const DEATHS: readonly Death[] = ['power', 'cable', 'frozen'];
+type FailureMode = 'power' | 'cable' | 'frozen';
+const FAILURE_MODES: readonly FailureMode[] = ['power', 'cable', 'frozen'];
 
 function isUpWith(call: CallReport | undefined, sound: Sound): boolean {
   return call?.progress === 'up' && hears(call, sound);
 }
 
-/** It is looked at only once, and its notes die away for up to 220 ms: a rest may have fallen into the last half second. */
+/**
+ * Checks for music on hold. There is only one snapshot, and notes fade for up to 220 ms, so a rest may fall into the
+ * last half second; slightly earlier windows are accepted too.
+ */
 function hasMusic(call: CallReport | undefined): boolean {
   if (call === undefined) return false;
   const { audio } = call;
@@ -120,7 +123,9 @@ function hasMusic(call: CallReport | undefined): boolean {
   return !isTalkedOver && [0, 1, 2, 3, 4].some((ago) => isUpWith(until(ago), 'music'));
 }
 
-/** By pairs: how many more are in the same order than not, of all. */
+/**
+ * Computes Kendall's tau: concordant minus discordant pairs, divided by all pairs. 1 means that the order is unchanged.
+ */
 export function kendallTau(before: readonly string[], after: readonly string[]): number {
   const place = new Map(after.map((one, index) => [one, index]));
   const kept = before.filter((one) => place.has(one));
@@ -132,20 +137,20 @@ export function kendallTau(before: readonly string[], after: readonly string[]):
   return pairs === 0 ? 1 : sum / pairs;
 }
 
-interface Seen {
+interface CallSnapshot {
   readonly patients: ReadonlyMap<string, CallReport>;
   readonly seats: ReadonlyMap<string, CallReport>;
 }
 
-/** Of each direction of each talk that there was before and after. @param of what is missing of one */
+/** Yields the missing and duplicated packets for each direction of each call that appears in both snapshots. */
 function* directions(
   numbers: readonly string[],
-  before: Seen,
-  after: Seen,
+  before: CallSnapshot,
+  after: CallSnapshot,
 ): Iterable<{
   readonly number: string;
-  /** Who hears it. */
-  readonly to: keyof Seen;
+  /** The receiving side. */
+  readonly to: keyof CallSnapshot;
   readonly missing: number;
   readonly doubled: number;
 }> {
@@ -157,7 +162,7 @@ function* directions(
       const [was, is] = [before[side].get(number)?.audio, after[side].get(number)?.audio];
       const [sender, sent] = [before[other].get(number)?.audio.sent, after[other].get(number)?.audio.sent];
       if (was === undefined || is === undefined || sender === undefined || sent === undefined) continue;
-      // The relay's copy of a call may begin a stream anew, whose numbers say nothing of what came before.
+      // The rtpengine replica of a call may start a new stream, whose sequence numbers are unrelated to the old one.
       const isNewStream = is.sources > was.sources;
       const missing = isNewStream
         ? Math.max(0, sent - sender - (is.received - was.received))
@@ -179,54 +184,57 @@ class TakeoverBench {
     this.#ward = ward;
   }
 
-  async trial(death: Death): Promise<void> {
+  async trial(failure: FailureMode): Promise<void> {
     const { add } = this.#context;
     const usualMs = await this.#usualAnswerMs();
-    // What was answered while the other node was dead is no matter of this one.
+    // Discard the unprotected responses from the previous trial, sent while the partner was down.
     await this.#countUnprotected();
     const scene = await this.#ward.arrange();
     add('answeredUnprotected', await this.#countUnprotected());
-    const before = await this.#look();
+    const before = await this.#snapshot();
     const queue = await this.#ward.queue('b');
     const all = (await this.#ward.callCount('a')) + (await this.#ward.callCount('b'));
-    await this.#ward.forgetHeard();
+    await this.#ward.resetAudio();
     const orderedMs = await this.#ward.nowMs();
-    const asked = this.#ward.ask(ASK_FOR_MS, ASK_EVERY_MS, ANSWER_MS_MAX);
-    const diedMs = await this.#die(death);
-    add('dyingMs', diedMs - orderedMs);
+    const asked = this.#ward.probe(PROBE_DURATION_MS, PROBE_INTERVAL_MS, ANSWER_MS_MAX);
+    const failedMs = await this.#failNode(failure);
+    add('dyingMs', failedMs - orderedMs);
     await this.#waitUntilKnown(all);
     add('knownAfterMs', (await this.#ward.nowMs()) - orderedMs);
     await clock.sleep(RING_MS_MAX);
     const rung = await this.#ward.seats();
     await clock.sleep(HEARD_MS);
-    const gap = await this.#look();
-    await this.#ward.forgetHeard();
+    const gap = await this.#snapshot();
+    await this.#ward.resetAudio();
     await clock.sleep(RING_MS_MAX);
-    // Who was answered and not offered to a seat yet has no ring that he could lose.
+    // A call that had not been offered to a seat yet cannot count as a lost ringing call.
     const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
     const held = scene.held.map((one) => (hasMusic(before.patients.get(one)) ? one : ''));
     const missing = held.filter((one) => one === '').length;
     if (missing > 0) this.#context.say(`${String(missing)} were not on hold yet when the node died`);
-    const told = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
-    this.#judge(told, await this.#look(), rung, queue, await this.#ward.queue('b'));
+    const expected = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
+    this.#judge(expected, await this.#snapshot(), rung, queue, await this.#ward.queue('b'));
     this.#judgeMedia(scene, before, gap);
-    this.#judgeInvites(await asked, diedMs, usualMs);
+    this.#judgeInvites(await asked, failedMs, usualMs);
     add('failedOperations', await this.#operate(scene.talking));
-    if (death !== 'power') await this.#box.kill('a');
+    if (failure !== 'power') await this.#box.kill('a');
     await this.#ward.bringBack('a');
     await this.#moveThereAndBack(scene.talking);
     await this.#ward.clear();
   }
 
-  /** @returns when it fell silent, which on a busy machine is long after the order */
-  async #die(death: Death): Promise<number> {
-    await (death === 'frozen' ? this.#box.hang('a') : this.#box.unplug('a'));
-    const diedMs = await this.#ward.nowMs();
-    if (death === 'power') await this.#box.kill('a');
-    return diedMs;
+  /**
+   * Fails node a.
+   * @returns When the node went silent, which on a busy machine is long after the command.
+   */
+  async #failNode(failure: FailureMode): Promise<number> {
+    await (failure === 'frozen' ? this.#box.hang('a') : this.#box.unplug('a'));
+    const failedMs = await this.#ward.nowMs();
+    if (failure === 'power') await this.#box.kill('a');
+    return failedMs;
   }
 
-  async #look(): Promise<Seen> {
+  async #snapshot(): Promise<CallSnapshot> {
     return {
       patients: await this.#ward.patients(),
       seats: await this.#ward.seats(),
@@ -234,29 +242,29 @@ class TakeoverBench {
   }
 
   async #usualAnswerMs(): Promise<number> {
-    const answers = await this.#ward.ask(400, ASK_EVERY_MS, ANSWER_MS_MAX);
+    const answers = await this.#ward.probe(400, PROBE_INTERVAL_MS, ANSWER_MS_MAX);
     const tookMs = answers.flatMap(({ tookMs: one }) => one ?? []).toSorted((one, other) => one - other);
     return tookMs[Math.floor(tookMs.length / 2)] ?? 0;
   }
 
-  /** Since it was asked last. */
+  /** Returns the number of unprotected responses since the previous call of this method. */
   async #countUnprotected(): Promise<number> {
     const counts = await Promise.all(SITE_NODES.map((node) => this.#ward.unprotectedAt(node)));
     const now = counts.reduce((sum, one) => sum + one, 0);
     const more = now - this.#unprotected;
     this.#unprotected = now;
-    // The node that died has begun anew.
+    // The counter of the failed node restarts at zero, so the difference can be negative.
     return Math.max(0, more);
   }
 
   async #waitUntilKnown(all: number): Promise<void> {
     await waitFor(
-      'the survivor knows all calls',
+      'the surviving node has all calls',
       async () => {
         const count = await this.#ward.callCount('b');
         return count >= all || notYet(`${String(count)} of ${String(all)}`);
       },
-      { intervalMs: KNOWN_EVERY_MS },
+      { intervalMs: POLL_INTERVAL_MS },
     ).catch((error: unknown) => {
       this.#context.say(String(error));
     });
@@ -264,7 +272,7 @@ class TakeoverBench {
 
   #judge(
     scene: Scene,
-    after: Seen,
+    after: CallSnapshot,
     rung: ReadonlyMap<string, CallReport>,
     queue: readonly Waiting[],
     queueAfter: readonly Waiting[],
@@ -273,7 +281,7 @@ class TakeoverBench {
     const count = (metric: string, numbers: readonly string[], isKept: (number: string) => boolean): void => {
       const lost = ownedBy('a', numbers).filter((number) => number !== '' && !isKept(number));
       add(metric, lost.length);
-      for (const number of lost) this.#tell(metric, number, after);
+      for (const number of lost) this.#printDiagnostics(metric, number, after);
     };
     const isHeard = (one: string): boolean =>
       isUpWith(after.patients.get(one), SEAT_HZ) && isUpWith(after.seats.get(one), CARRIER_HZ);
@@ -294,8 +302,11 @@ class TakeoverBench {
     add('ownedCalls', owned.length);
   }
 
-  /** Where to look: packets that are refused were encrypted by another count, lost ones had no relay. */
-  #tell(what: string, number: string, { patients, seats }: Seen): void {
+  /**
+   * Prints diagnostics for a call. Rejected packets point to an SRTP counter mismatch, lost packets to a missing media
+   * relay.
+   */
+  #printDiagnostics(what: string, number: string, { patients, seats }: CallSnapshot): void {
     const [patient, seat] = [patients.get(number), seats.get(number)];
     const heard = [patient, seat].map((call) => {
       const { received = 0, lost = 0, refused = 0, heard: tones = [] } = call?.audio ?? {};
@@ -308,17 +319,17 @@ class TakeoverBench {
     this.#context.say(`${what}: ${number} with ${this.#ward.describe(seat?.agent)}: ${heard.join(' and ')}`);
   }
 
-  #judgeMedia({ talking }: Scene, before: Seen, after: Seen): void {
+  #judgeMedia({ talking }: Scene, before: CallSnapshot, after: CallSnapshot): void {
     const owned = ownedBy('a', talking);
     for (const { number, to, missing } of directions(owned, before, after)) {
       const seat = before.seats.get(number)?.agent;
-      // What is transcoded has sequence numbers of the relay's.
+      // Skip transcoded streams, whose sequence numbers are generated by rtpengine.
       if (!this.#ward.isPlain(seat)) continue;
       const isDense = to === 'seats' ? sendsAll(talking.indexOf(number)) : this.#ward.sendsAll(seat);
       if (isDense) this.#context.add('mediaGapPackets', missing);
     }
     for (const number of owned) {
-      if (!this.#ward.isSealed(before.seats.get(number)?.agent)) continue;
+      if (!this.#ward.usesSrtp(before.seats.get(number)?.agent)) continue;
       const both = [after.patients.get(number)?.audio, after.seats.get(number)?.audio];
       const silentMs = both.map((audio) =>
         Math.max(audio?.longestGapMs ?? HEARD_MS, audio?.quietMs ?? HEARD_MS),
@@ -327,15 +338,17 @@ class TakeoverBench {
     }
   }
 
-  #judgeInvites(asked: Awaited<ReturnType<Ward['ask']>>, diedMs: number, usualMs: number): void {
+  #judgeInvites(asked: Awaited<ReturnType<Ward['probe']>>, failedMs: number, usualMs: number): void {
     const { add } = this.#context;
     for (const { protocol, sentMs, tookMs } of asked) {
       if (tookMs === undefined) {
-        this.#context.say(`no answer: ${protocol}, sent ${(sentMs - diedMs).toFixed(0)} ms after the death`);
+        this.#context.say(
+          `no answer: ${protocol}, sent ${(sentMs - failedMs).toFixed(0)} ms after the death`,
+        );
         continue;
       }
-      if (sentMs + tookMs < diedMs) continue;
-      const isFirst = sentMs - diedMs <= GAP_MS;
+      if (sentMs + tookMs < failedMs) continue;
+      const isFirst = sentMs - failedMs <= GAP_MS;
       const metric =
         protocol !== 'udp' ? 'inviteDelayStreamMs' : isFirst ? 'inviteDelayMs' : 'inviteDelayLaterMs';
       add(metric, Math.max(0, tookMs - usualMs));
@@ -343,7 +356,10 @@ class TakeoverBench {
     add('unansweredInvites', asked.filter(({ tookMs }) => tookMs === undefined).length);
   }
 
-  /** Two on each, all pairs one after the other. @returns how many have failed */
+  /**
+   * Performs two operations on each call, rotating through all pairs of operations.
+   * @returns The number of failures.
+   */
   async #operate(numbers: readonly string[]): Promise<number> {
     const work = numbers.map((number) => ({
       number,
@@ -357,13 +373,13 @@ class TakeoverBench {
   }
 
   async #moveThereAndBack(numbers: readonly string[]): Promise<void> {
-    const before = await this.#look();
+    const before = await this.#snapshot();
     await this.#box.move('a', 'a');
     await clock.sleep(RING_MS_MAX);
     await this.#box.move('a', 'b');
     await clock.sleep(RING_MS_MAX);
-    const after = await this.#look();
-    // Whoever was put on hold or sent on by the operations hears music, which begins anew at the other node.
+    const after = await this.#snapshot();
+    // Skip calls that the operations left on hold or transferred: their music on hold restarts on the other node.
     const isSending = (number: string): boolean =>
       (['patients', 'seats'] as const).every(
         (side) => (after[side].get(number)?.audio.sent ?? 0) > (before[side].get(number)?.audio.sent ?? 0),
@@ -371,10 +387,10 @@ class TakeoverBench {
     const talking = ownedBy('a', numbers).filter(isSending);
     for (const { number, missing, doubled } of directions(talking, before, after)) {
       const seat = before.seats.get(number)?.agent;
-      // What is transcoded has sequence numbers of each relay's own.
-      if (!this.#ward.isPlain(seat) && !this.#ward.isSealed(seat)) continue;
+      // Skip transcoded streams, for which each rtpengine generates its own sequence numbers.
+      if (!this.#ward.isPlain(seat) && !this.#ward.usesSrtp(seat)) continue;
       this.#context.add('mediaGapPlannedPackets', missing + doubled);
-      if (missing + doubled > 0) this.#tell('disturbed by a planned move', number, after);
+      if (missing + doubled > 0) this.#printDiagnostics('disturbed by a planned move', number, after);
     }
     await waitFor('everything is in sync', () => isEverythingInSync(this.#box), { deadlineMs: 30_000 });
   }
@@ -389,9 +405,9 @@ export async function run(context: BenchContext): Promise<void> {
     const bench = new TakeoverBench(context, box, ward);
     for (let count = 1; count <= context.trials; count += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
-      const death = DEATHS[(count - 1) % DEATHS.length] ?? 'power';
-      await bench.trial(death);
-      context.say(`death ${String(count)} of ${String(context.trials)}: ${death}`);
+      const failure = FAILURE_MODES[(count - 1) % FAILURE_MODES.length] ?? 'power';
+      await bench.trial(failure);
+      context.say(`death ${String(count)} of ${String(context.trials)}: ${failure}`);
     }
   });
 }

@@ -1,13 +1,13 @@
 /**
- * The panel beside a busy hospital: how soon a page is there, how soon it shows what has happened, and how soon it
- * answers while calls come in. The calls are measured as well: a panel must not cost them anything.
+ * Measures the panel under call load: page load time, live update lag and API response time. Call setup is measured
+ * too, because the panel must not slow it down.
  */
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { openCarriers, staffSeats, withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital } from '../support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { PanelBrowser, readFirstCode } from '../support/browser/panel-browser.js';
-import { readPanel } from '../support/browser/panel-reader.js';
+import { runPanelLoad } from '../support/browser/panel-reader.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
@@ -24,9 +24,12 @@ export const metrics: Metrics = {
 export const trials = { full: 10, quick: 4 };
 export const quickMs = 420_000;
 
-/** One for each call that stands: who waits hears music, which is the relay's cost and not the panel's. */
+/**
+ * One seat for each concurrent call. A queued caller would hear music on hold, which loads rtpengine rather than the
+ * panel.
+ */
 const SEATS = 212;
-const STANDING = 200;
+const CONCURRENT_CALLS = 200;
 const URL = `https://${SERVICE_ADDRESSES.a}:8443`;
 const CALLS_PER_SECOND = 20;
 const REQUESTS_PER_SECOND = 200;
@@ -34,7 +37,10 @@ const SECONDS = { full: 30, quick: 10 };
 const CARRIERS = ['carrier-a', 'carrier-b'];
 const RECEPTION = '01065129000';
 
-/** Callers whose numbers begin with `prefix`, one after the other. @param talkMs undefined: they stay */
+/**
+ * Places calls at a fixed rate from numbers that start with `prefix`.
+ * @param talkMs Call duration. If undefined, the calls stay connected.
+ */
 async function callIn(
   trunk: UaFarm,
   prefix: string,
@@ -53,9 +59,9 @@ async function callIn(
 
 async function hangUpAll(trunk: UaFarm, phones: UaFarm): Promise<void> {
   for (const { id, progress } of await trunk.allCalls())
-    if (progress !== 'over') await trunk.order({ do: 'hangUp', call: id });
+    if (progress !== 'over') await trunk.command({ do: 'hangUp', call: id });
   await clock.sleep(2000);
-  for (const farm of [trunk, phones]) await farm.order({ do: 'forgetEnded' });
+  for (const farm of [trunk, phones]) await farm.command({ do: 'forgetEnded' });
 }
 
 async function measurePaint(context: BenchContext, browser: PanelBrowser, metric: string): Promise<void> {
@@ -66,7 +72,10 @@ async function measurePaint(context: BenchContext, browser: PanelBrowser, metric
   }
 }
 
-/** The page says when a number is first in its picture; the browser's clock is the machine's. */
+/**
+ * Measures the time from an INVITE until the caller's number first appears in a site snapshot in the browser. The
+ * browser shares the host's clock.
+ */
 async function measureLag(context: BenchContext, browser: PanelBrowser, trunk: UaFarm): Promise<void> {
   for (let time = 0; time < context.trials * 5; time += 1) {
     const number = `137${String(time).padStart(8, '0')}`;
@@ -82,14 +91,14 @@ async function measureLag(context: BenchContext, browser: PanelBrowser, trunk: U
         }),
       number,
     );
-    // The stream is open, and has told what was there before.
+    // Wait until the stream is open and has delivered the initial state.
     await clock.sleep(700);
     const id = await trunk.call(CARRIERS[time % 2] ?? '', RECEPTION, number);
     const seenWallMs = await seen;
     const { times } = await trunk.report(id);
     const sinceMs = (await trunk.nowMs()) - (times.invite ?? 0);
     context.add('liveLagMs', Math.max(0, seenWallMs - (clock.wallMs() - sinceMs)));
-    await trunk.order({ do: 'hangUp', call: id });
+    await trunk.command({ do: 'hangUp', call: id });
   }
 }
 
@@ -127,20 +136,20 @@ export async function run(context: BenchContext): Promise<void> {
       await measureRing(context, [phones, trunk], 'seatRingAloneMs');
       await browser.page.goto(URL);
       await browser.page.locator('#code').waitFor();
-      await browser.makeFirst(await readFirstCode(box, 'a'));
+      await browser.createFirstAccount(await readFirstCode(box, 'a'));
       await browser.page.locator('.queue').first().waitFor();
       await measurePaint(context, browser, 'firstPaintMs');
-      await callIn(trunk, '136', STANDING, CALLS_PER_SECOND);
+      await callIn(trunk, '136', CONCURRENT_CALLS, CALLS_PER_SECOND);
       await clock.sleep(3000);
-      context.say(`${String(STANDING)} calls stand`);
+      context.say(`${String(CONCURRENT_CALLS)} calls stand`);
       await measurePaint(context, browser, 'firstPaintBusyMs');
       await measureLag(context, browser, trunk);
       await hangUpAll(trunk, phones);
       context.say('they have hung up');
       const cookies = await browser.page.context().cookies();
-      // It belongs to a machine of its own, not to that of the calls.
+      // Close the browser first: in production it would not share a machine with call processing.
       await browser.close();
-      const reading = readPanel(box, {
+      const reading = runPanelLoad(box, {
         cookie: cookies.map(({ name: key, value }) => `${key}=${value}`).join('; '),
         seconds: context.quick ? SECONDS.quick : SECONDS.full,
         url: URL,

@@ -1,36 +1,36 @@
-/** The pages in a browser, with whatever news of the site a test wants them to have. */
+/** Tests the pages in a browser against an in-memory panel, with site snapshots supplied by each test. */
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
-import { EXAMPLE_DIRECTORY, exampleAlarms, exampleSeats } from '../support/browser/example-picture.js';
-import { findCut } from '../support/browser/find-cut.js';
+import { EXAMPLE_DIRECTORY, exampleAlarms, exampleSeats } from '../support/browser/example-snapshot.js';
+import { findClipped } from '../support/browser/find-clipped.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** A laptop that stands in for a screen, and two screens. */
+/** Viewport sizes: a laptop used as a wall board, a full HD screen and a 4K screen. */
 const SCREENS = [
   [1280, 720],
   [1920, 1080],
   [3840, 2160],
 ] as const;
-/** What the panel says of the site every ten seconds, the session every minute. */
+/** The interval at which the page renews its session. It also spans several of the page's shorter polling intervals. */
 const MINUTE_MS = 60_000;
 
-/** The next answer waits until somebody lets it go. */
+/** Delays responses for `path` until the returned function is called. */
 async function holdBack({ page }: PagesBrowser, path: string): Promise<() => void> {
-  let letGo = (): void => undefined;
+  let release = (): void => undefined;
   const isFree = new Promise<void>((resolve) => {
-    letGo = resolve;
+    release = resolve;
   });
   await page.route(`**${path}`, async (route) => {
     await isFree;
     await route.fallback();
   });
-  return letGo;
+  return release;
 }
 
-spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
+spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
   let pages: PagesBrowser;
 
   before(async (t) => {
@@ -38,12 +38,12 @@ spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
     t.defer(() => pages.close());
   });
 
-  it('shows all of itself on every screen, however many alarms there are', async () => {
+  it('fits on every screen size regardless of the number of alarms', async () => {
     await pages.goTo('wall');
     await pages.page.locator('.wall .chart').waitFor();
     const wrong: unknown[] = [];
     for (const language of ['zh', 'en']) {
-      await pages.speak(language);
+      await pages.setLanguage(language);
       for (const count of [0, 2, 6]) {
         await pages.show({ alarms: exampleAlarms(count, Date.now() - DAY_MS) });
         await pages.page
@@ -52,7 +52,7 @@ spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
           .or(pages.page.locator('.calm'))
           .waitFor();
         for (const [width, height] of SCREENS)
-          for (const cut of await findCut(pages.page, width, height))
+          for (const cut of await findClipped(pages.page, width, height))
             wrong.push({ language, count, width, cut });
       }
     }
@@ -61,7 +61,7 @@ spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(pages.errors, []);
   });
 
-  it('tells which node serves it without covering anything', async () => {
+  it('shows which node serves it without covering other content', async () => {
     await pages.page.setViewportSize({ width: 1280, height: 720 });
     await pages.show({ node: 'b' });
     const strip = await pages.page.locator('.wall .strip').boundingBox();
@@ -70,26 +70,26 @@ spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
       strip !== null && time !== null && strip.x + strip.width <= time.x,
       JSON.stringify([strip, time]),
     );
-    assert.equal(await findCut(pages.page, 1280, 720), []);
+    assert.equal(await findClipped(pages.page, 1280, 720), []);
   });
 
-  it('draws its chart as sharp as the screen is', async () => {
+  it("draws its chart at the screen's resolution", async () => {
     await pages.page.setViewportSize({ width: 3840, height: 2160 });
     const canvas = pages.page.locator('.chart canvas');
-    await waitFor('a point of the chart is one of the screen', async () => {
+    await waitFor('one canvas pixel maps to one screen pixel', async () => {
       const drawn = await canvas.getAttribute('width');
       const box = await canvas.boundingBox();
       return Math.abs(Number(drawn) - (box?.width ?? 0)) < 5 || notYet([drawn, box?.width]);
     });
   });
 
-  it('shows an alarm that only a newer node knows', async () => {
+  it('shows an alarm whose code only a newer release knows', async () => {
     const [alarm] = exampleAlarms(1, Date.now());
     await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' as 'alone' }] });
     assert.match(await pages.page.locator('.wall-alarm').innerText(), /meteorite/);
   });
 
-  it('is loaded anew by itself when it could not be drawn', async () => {
+  it('reloads automatically after a rendering error', async () => {
     const { page } = pages;
     await page.clock.install();
     await pages.show({ queues: null as never });
@@ -100,17 +100,17 @@ spec('the wall board', { deadlineMs: 60_000 }, (it, before) => {
   });
 });
 
-spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
+spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
   let pages: PagesBrowser;
 
   before(async (t) => {
     pages = await PagesBrowser.open({
-      roles: ['callTaker', 'dutyManager', 'operations'],
+      roles: ['agent', 'dutyManager', 'operations'],
       zone: 'America/New_York',
     });
     pages.panel.answers.set('directory', {
       ...EXAMPLE_DIRECTORY,
-      callTakers: EXAMPLE_DIRECTORY.callTakers.map((one) =>
+      agents: EXAMPLE_DIRECTORY.agents.map((one) =>
         one.id === '1001' ? { ...one, account: 'someone-0' } : one,
       ),
     });
@@ -118,7 +118,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     t.defer(() => pages.close());
   });
 
-  it('keep the overview when its chart cannot be fetched, and get it at the next try', async () => {
+  it('keep the overview visible when the chart fails to load, and load the chart on retry', async () => {
     const { page } = pages;
     await page.route('**/flow-chart-*.js', (route) => route.abort());
     await pages.goTo('overview');
@@ -130,7 +130,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     await page.locator('.chart canvas').waitFor();
   });
 
-  it('tell times with their day, and by the clock of the hospital', async () => {
+  it("show times with their date, in the hospital's time zone", async () => {
     const { page } = pages;
     const test = {
       number: '01065129120',
@@ -147,17 +147,17 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     await pages.goTo('overview');
     const chart = page.locator('.chart');
     await chart.locator('canvas').waitFor();
-    await waitFor('the chart tells the hour of the hospital', async () => {
+    await waitFor("the chart tooltip shows the hour in the hospital's time zone", async () => {
       await chart.hover();
-      const told = await chart.innerText();
+      const tooltip = await chart.innerText();
       const hour = new Date(Date.now() + 8 * HOUR_MS).toISOString().slice(11, 13);
-      return told.startsWith(`${hour}:`) || notYet(told);
+      return tooltip.startsWith(`${hour}:`) || notYet(tooltip);
     });
   });
 
-  it('are named in the tab, which tells of an emergency that waits, too', async () => {
+  it('set the tab title and mark it while an emergency call is waiting', async () => {
     const isNamed = (wanted: string): Promise<unknown> =>
-      waitFor(`the tab is "${wanted}"`, async () => {
+      waitFor(`the tab title is "${wanted}"`, async () => {
         const title = await pages.page.title();
         return title === wanted || notYet(title);
       });
@@ -167,7 +167,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     await isNamed('● 通话 · Wardline');
   });
 
-  it('have somebody take care of an emergency that was not reached, and type no complaint of his', async () => {
+  it('offer to take responsibility for an emergency whose callback failed, and hide the symptom field', async () => {
     const { page } = pages;
     const sinceWallMs = Date.now() - MINUTE_MS;
     const call = {
@@ -195,7 +195,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await page.getByLabel('主诉').count(), 0);
   });
 
-  it('let a call-taker log in at a phone where the last one has not logged out', async () => {
+  it('let an agent log in at a phone where the previous agent is still logged in', async () => {
     await pages.goTo('seat', { seats: exampleSeats({ 8002: '1002' }) });
     await pages.page.getByLabel('话机').click();
     const offered = await pages.page.locator('.ant-select-item-option').allInnerTexts();
@@ -203,7 +203,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(offered[1] ?? '', /8002.*李娜/);
   });
 
-  it('keep a call-taker logged in as long as he is at his phone, and nobody else', async () => {
+  it('renew the session only while the agent is logged in at a phone and has the seat page open', async () => {
     const { page } = pages;
     await page.clock.install();
     let renewals = 0;
@@ -224,7 +224,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(renewals, 1);
   });
 
-  it('keep what somebody types into the rules while it makes no sense yet', async () => {
+  it('keep incomplete JSON in the routing editor across a background refresh', async () => {
     const { page, panel } = pages;
     panel.answers.set('routing', { document: exampleRouting, version: 1 });
     panel.answers.set('routingVersions', []);
@@ -239,7 +239,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await text.inputValue(), '{"departments": [');
   });
 
-  it('export the calls that the form asks for, and show no calls of the question before', async () => {
+  it('export the calls that match the form, and clear the previous results during a search', async () => {
     const { page, panel } = pages;
     panel.records.push({
       callId: 'c1',
@@ -256,7 +256,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
       endReason: null,
       mos: null,
       disposition: null,
-      callTaker: null,
+      agent: null,
     } as never);
     await pages.goTo('calls');
     await page.getByRole('tab', { name: '通话记录' }).click();
@@ -264,15 +264,18 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     await page.getByLabel('号码').fill('777');
     panel.filters.length = 0;
     await page.getByRole('button', { name: 'CSV' }).click();
-    await waitFor('it is asked for', () => panel.filters[0]?.number === '777' || notYet(panel.filters));
-    const letGo = await holdBack(pages, '/api/calls/search');
+    await waitFor(
+      'the export is requested with the number from the form',
+      () => panel.filters[0]?.number === '777' || notYet(panel.filters),
+    );
+    const release = await holdBack(pages, '/api/calls/search');
     await page.getByRole('button', { name: /查\s*询/ }).click();
     await page.getByText('13900000000').waitFor({ state: 'detached' });
-    letGo();
+    release();
     await page.getByText('13900000000').waitFor();
   });
 
-  it('take a second click on a decision for none', async () => {
+  it('ignore a second click on an approval decision', async () => {
     const { page, panel } = pages;
     const cookie = await panel.logIn(['operations']);
     await panel.server.inject({
@@ -286,12 +289,12 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
       if (request.url().endsWith('/decision')) decisions += 1;
     });
     await pages.goTo('approvals');
-    const letGo = await holdBack(pages, '/decision');
+    const release = await holdBack(pages, '/decision');
     const approve = page.getByRole('button', { name: /同\s*意/ });
     await approve.click();
     await approve.click({ force: true });
     assert.ok(await page.getByRole('button', { name: /拒\s*绝/ }).isDisabled());
-    letGo();
+    release();
     await page.getByText('已同意').waitFor();
     assert.is(decisions, 1);
   });

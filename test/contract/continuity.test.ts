@@ -1,9 +1,9 @@
-/** The engine's continuity port, as a contract: the same sentences for the fake and for real Redis. */
+/** Contract tests for the SIP engine's continuity port, run against both the fake and real Redis. */
 import { execFileSync } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { KeptCopy } from '../../cluster/live-state/retained-replica.js';
+import { ReplicaGuard } from '../../cluster/live-state/retained-replica.js';
 import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
 import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
@@ -29,7 +29,7 @@ const IMPLEMENTATIONS: readonly (readonly [string, (t: TestContext) => Promise<P
 
 for (const [name, open] of IMPLEMENTATIONS) {
   spec(`continuity: ${name}`, { deadlineMs: 30_000 }, (it) => {
-    it('what was put before an acknowledgement can be read by the partner', async (t) => {
+    it('makes acknowledged records readable by the partner', async (t) => {
       const { a, b } = await open(t);
       await whenState(a, 'paired');
       for (let count = 0; count < 50; count += 1) {
@@ -39,7 +39,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       }
     });
 
-    it('the last of several changes of a record counts, and addresses are apart', async (t) => {
+    it('keeps the last change of each record, separately for each address', async (t) => {
       const { a, b } = await open(t);
       await whenState(a, 'paired');
       a.put('a1', 'x', 'first');
@@ -57,7 +57,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       assert.equal(await readAsObject(a.readOwn('a1')), { x: 'second', back: 'third' });
     });
 
-    it('the partner never sees a record without what was put before it', async (t) => {
+    it('never shows the partner a change without the earlier ones', async (t) => {
       const { a, b } = await open(t);
       await whenState(a, 'paired');
       const progress = { isOver: false };
@@ -72,7 +72,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
         progress.isOver = true;
       })();
       while (!progress.isOver) {
-        // A fake answers within the turn, in which no timer fires.
+        // Yield to the timers, because the fake responds within the same event loop turn.
         await clock.sleep(0);
         const { earlier = '0', later = '0' } = await readAsObject(b.readPartner('a1'));
         assert.ok(Number(earlier) >= Number(later), `${earlier} is older than ${later}`);
@@ -85,7 +85,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       });
     });
 
-    it('records of a node whose live state is gone can be read by its partner', async (t) => {
+    it('lets the partner read the records of a node whose Redis is down', async (t) => {
       const { a, b, endOwnOfA } = await open(t);
       await whenState(a, 'paired');
       a.put('a1', 'dialog-1', 'kept');
@@ -98,7 +98,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       await assertRejects(a.readOwn('a1'), /live state/);
     });
 
-    it('a live state that came back empty has everything put again', async (t) => {
+    it('requests all records again after Redis restarts empty', async (t) => {
       const { a, b, restartOwnOfAEmpty } = await open(t);
       await whenState(a, 'paired');
       let resets = 0;
@@ -111,7 +111,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       a.put('a1', 'dialog-2', 'once');
       assert.is(await a.whenHeld(5_000), 'ack');
       await restartOwnOfAEmpty();
-      await waitFor('it asks for everything', () => resets === 1 || notYet(resets));
+      await waitFor('all records are requested again', () => resets === 1 || notYet(resets));
       await whenPartnerReads(b, { 'dialog-1': 'again', 'dialog-2': 'again' });
       await whenState(a, 'paired');
       assert.is(resets, 1);
@@ -119,13 +119,13 @@ for (const [name, open] of IMPLEMENTATIONS) {
   });
 }
 
-spec('continuity and changes that nobody waits for', { deadlineMs: 30_000 }, (it) => {
-  /** In which no timer can fire. */
+spec('continuity: changes that no call waits for', { deadlineMs: 30_000 }, (it) => {
+  /** Flushes microtasks without letting a timer fire. */
   const moment = async (): Promise<void> => {
     for (let count = 0; count < 10; count += 1) await Promise.resolve();
   };
 
-  it('writes them together, and an end at once', async (t) => {
+  it('batches writes, but sends a removal immediately', async (t) => {
     const { a, b } = await openRedis(t);
     await whenState(a, 'paired');
     const before = a.counters().exchanges;
@@ -141,7 +141,7 @@ spec('continuity and changes that nobody waits for', { deadlineMs: 30_000 }, (it
     assert.is(a.counters().exchanges, before + 2);
   });
 
-  it('writes them before it is closed', async (t) => {
+  it('flushes pending writes on close', async (t) => {
     const { b, ownOfA, replicaOfA } = await openRedis(t);
     const a = new RedisContinuity({ ...placesOf(ownOfA.port, replicaOfA.port), clock, log });
     await a.open();
@@ -152,8 +152,8 @@ spec('continuity and changes that nobody waits for', { deadlineMs: 30_000 }, (it
   });
 });
 
-spec('continuity with an own Redis that is restarted', { deadlineMs: 30_000 }, (it) => {
-  it('removes what ended while it was away, although its log brings it back', async (t) => {
+spec('continuity: restarted local Redis', { deadlineMs: 30_000 }, (it) => {
+  it('removes records deleted during the outage, although the Redis log restores them', async (t) => {
     const own = ['--appendonly', 'yes', '--appendfsync', 'no'];
     const { a, b, ownOfA } = await openRedis(t, { own });
     await whenState(a, 'paired');
@@ -173,7 +173,7 @@ spec('continuity with an own Redis that is restarted', { deadlineMs: 30_000 }, (
     assert.equal(await b.readPartner('a2'), []);
   });
 
-  it('notices it although nothing was written meanwhile', async (t) => {
+  it('detects the restart even if nothing was written meanwhile', async (t) => {
     const { a, restartOwnOfAEmpty } = await openRedis(t);
     await whenState(a, 'paired');
     const resets: string[] = [];
@@ -183,12 +183,12 @@ spec('continuity with an own Redis that is restarted', { deadlineMs: 30_000 }, (
     });
     a.onReset(() => resets.push('second'));
     await restartOwnOfAEmpty();
-    await waitFor('both listeners were told', () => resets.length === 2 || notYet(resets));
+    await waitFor('both listeners were called', () => resets.length === 2 || notYet(resets));
   });
 });
 
-spec('continuity with a Redis that is not open to all', { deadlineMs: 30_000 }, (it) => {
-  it('knows the password', async (t) => {
+spec('continuity: secured Redis', { deadlineMs: 30_000 }, (it) => {
+  it('authenticates with a password', async (t) => {
     const password = 'only for this test';
     const own = ['--requirepass', password];
     const replica = ['--requirepass', password, '--masterauth', password];
@@ -199,7 +199,7 @@ spec('continuity with a Redis that is not open to all', { deadlineMs: 30_000 }, 
     assert.equal(await readAsObject(b.readPartner('a1')), { 'dialog-1': 'kept' });
   });
 
-  it('speaks TLS', async (t) => {
+  it('connects over TLS', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
     t.defer(() => rm(folder, { recursive: true, force: true }));
     const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
@@ -223,8 +223,8 @@ spec('continuity with a Redis that is not open to all', { deadlineMs: 30_000 }, 
   });
 });
 
-spec('the copy of a partner that has died', { deadlineMs: 30_000 }, (it) => {
-  it('is not replaced by an empty one before its calls go on here (rule 11)', async (t) => {
+spec('replica of a failed partner', { deadlineMs: 30_000 }, (it) => {
+  it("is not wiped by a resync before the partner's calls are adopted (rule 11)", async (t) => {
     const password = 'only for this test';
     const locked = ['--requirepass', password];
     const replica = [...locked, '--masterauth', password];
@@ -237,37 +237,39 @@ spec('the copy of a partner that has died', { deadlineMs: 30_000 }, (it) => {
     ownOfB.begin();
     t.defer(() => ownOfB.end());
     const connect = async (port: number): Promise<RedisConnection> => {
-      const place = { host: '127.0.0.1', port, access: { password }, deadlineMs: 1000 };
-      const connection = new RedisConnection({ ...place, clock, log });
+      const endpoint = { host: '127.0.0.1', port, access: { password }, deadlineMs: 1000 };
+      const connection = new RedisConnection({ ...endpoint, clock, log });
       t.defer(() => connection.close());
       await connection.open();
       return connection;
     };
     const [own, copy] = [await connect(ownOfB.port), await connect(pair.replicaOfA.port)];
-    const kept = new KeptCopy({ own, copy, password, clock, log });
+    const kept = new ReplicaGuard({ own, copy, password, clock, log });
     const held = { home: 'a', generation: 2 };
-    const tell = (generation: number): Promise<unknown> =>
-      own.ask('tell', (client) => client.hSet('facts/takeover', 'a', JSON.stringify({ generation })));
+    const recordTakeover = (generation: number): Promise<unknown> =>
+      own.request('tell', (client) => client.hSet('facts/takeover', 'a', JSON.stringify({ generation })));
     const records = async (): Promise<unknown> => readAsObject(pair.b.readPartner('a1'));
 
-    // By nobody who would write it again.
+    // Write directly, so that no port rewrites the record after the restart.
     const ownOfA = await connect(pair.ownOfA.port);
-    await ownOfA.ask('store', (client) => client.hSet('sip:a1', 'dialog-1', 'kept'));
+    await ownOfA.request('store', (client) => client.hSet('sip:a1', 'dialog-1', 'kept'));
     await waitFor('b has it', async () => Object.keys((await records()) as object).length === 1);
-    // As from an earlier death.
-    await tell(1);
-    await kept.look(held);
+    // Simulate the record of an earlier takeover.
+    await recordTakeover(1);
+    await kept.check(held);
     await pair.restartOwnOfAEmpty();
-    await waitFor('the copy has been turned away by the empty one', async () => {
-      const info = await (await connect(pair.ownOfA.port)).ask('say', (client) => client.info('errorstats'));
-      // One comes with every copy: its first question is asked before it says the password.
+    await waitFor('the empty primary has rejected the replica', async () => {
+      const info = await (
+        await connect(pair.ownOfA.port)
+      ).request('say', (client) => client.info('errorstats'));
+      // Every replica causes one such error, because it sends its first command before the password.
       return Number(/errorstat_NOAUTH:count=(\d+)/.exec(info)?.[1]) > 2 || notYet(info);
     });
-    await kept.look(held);
+    await kept.check(held);
     assert.equal(await records(), { 'dialog-1': 'kept' });
 
-    await tell(2);
-    await kept.look(held);
+    await recordTakeover(2);
+    await kept.check(held);
     await waitFor('it follows', async () => Object.keys((await records()) as object).length === 0);
   });
 });

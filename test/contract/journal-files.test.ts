@@ -1,4 +1,4 @@
-/** The folder of a journal: in memory, on a disk, and on a disk that is full. */
+/** Contract tests for journal files: in memory, on disk and on a full disk. */
 import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,8 +15,8 @@ const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });
 
 function describeContract(name: string, open: (t: TestContext) => JournalFiles): void {
-  spec(`files of a journal, ${name}`, (it) => {
-    it('are listed in order, appended to, read and removed', async (t) => {
+  spec(`journal files, ${name}`, (it) => {
+    it('can be listed in order, appended to, read and removed', async (t) => {
       const files = open(t);
       assert.equal(await files.list(), []);
       for (const segment of ['b', 'a']) {
@@ -40,7 +40,7 @@ function describeContract(name: string, open: (t: TestContext) => JournalFiles):
 describeContract('in memory', () => new FakeJournalFiles());
 describeContract('on a disk', (t) => new DiskJournalFiles(join(makeFolder(t), 'outbox')));
 
-/** A disk of 256 KiB. */
+/** Mounts a 256 KiB file system. */
 function mountSmallDisk(t: TestContext): string {
   const folder = makeFolder(t);
   try {
@@ -62,8 +62,8 @@ async function takeAll(outbox: Outbox): Promise<number[]> {
   }
 }
 
-spec('the outbox on a small disk', { deadlineMs: 30_000 }, (it) => {
-  it('keeps in memory what does not fit, and has it all on the disk when there is room again', async (t) => {
+spec('outbox on a small disk', { deadlineMs: 30_000 }, (it) => {
+  it('buffers entries in memory while the disk is full, and writes them once there is space', async (t) => {
     const folder = mountSmallDisk(t);
     const files = new DiskJournalFiles(folder);
     const options = { files, clock, log, retryMs: 50, segmentBytesMax: 32 * 1024 };
@@ -76,7 +76,7 @@ spec('the outbox on a small disk', { deadlineMs: 30_000 }, (it) => {
     assert.match(outbox.status().journalError ?? '', /ENOSPC/);
     await ballast.close();
     await files.remove('ballast');
-    await waitFor('all is on the disk', () => outbox.status().undurableEntries === 0);
+    await waitFor('all entries are on disk', () => outbox.status().undurableEntries === 0);
     assert.is(outbox.status().isJournalFailing, false);
     await outbox.close();
     const next = await Outbox.open(options);
@@ -87,7 +87,7 @@ spec('the outbox on a small disk', { deadlineMs: 30_000 }, (it) => {
     await next.close();
   });
 
-  it('lets nobody else read the numbers of callers', async (t) => {
+  it('makes the journal unreadable for other users', async (t) => {
     const folder = join(makeFolder(t), 'outbox');
     const outbox = await Outbox.open({ files: new DiskJournalFiles(folder), clock, log });
     outbox.put({ kind: 'note', data: {} });

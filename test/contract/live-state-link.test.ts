@@ -1,4 +1,7 @@
-/** Both Redis of a pair as they are rendered: who may read live state, on the machine and on the way to the partner. */
+/**
+ * Tests access control for a pair's Redis instances with their rendered configs, both locally and on the replication
+ * link.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -7,7 +10,7 @@ import { join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { makeLastingCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
+import { deriveCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
 import { liveStateFiles } from '../../firmware-config/paths/live-state-files.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
@@ -38,13 +41,13 @@ const pathsOf = (id: string) => ({
 
 const inSpace = (...command: string[]): Promise<string> => run(inNamespace(space, command), { clock });
 
-/** @param access words before redis-cli's question */
+/** @param access redis-cli options that precede the command. */
 function ask(access: readonly string[], port: number, ...question: string[]): Promise<string> {
   const secret = `REDISCLI_AUTH=${password}`;
   return inSpace('env', secret, 'redis-cli', '--no-auth-warning', '-p', String(port), ...access, ...question);
 }
 
-/** With the certificate that lies in these files. */
+/** Returns redis-cli options for TLS with the given client key and certificate. */
 function overTls(key: string, certificate: string): string[] {
   const trusted = liveStateFiles(nodeOf('a')).certificate;
   return ['-h', NODE_A, '--tls', '--cacert', trusted, '--cert', certificate, '--key', key];
@@ -85,11 +88,11 @@ async function openPair(t: Pick<TestContext, 'defer'>): Promise<void> {
   t.defer(() => Promise.all([end(ownOfA), end(replicaAtB)]));
 }
 
-spec('the live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
+spec('live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
   before(openPair);
 
-  it('goes to the partner over TLS', async () => {
-    await waitFor('a takes it', async () =>
+  it('replicates to the partner over TLS', async () => {
+    await waitFor('node a accepts the write', async () =>
       (await ask([], redisOwn, 'set', 'srtp', 'a key').catch(String)).includes('OK'),
     );
     await whenKnownAtB('srtp', 'a key');
@@ -97,7 +100,7 @@ spec('the live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
     assert.match(links, /10\.77\.0\.1:6381/);
   });
 
-  it('is for nobody on the machine without the password', async () => {
+  it('rejects local clients without the password', async () => {
     for (const port of [redisOwn, redisPartner])
       for (const question of [
         ['get', 'srtp'],
@@ -109,10 +112,10 @@ spec('the live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
       }
   });
 
-  it('is for nobody on the LAN with another certificate, or without one', async () => {
+  it('rejects LAN clients with a wrong or missing certificate', async () => {
     const { key, certificate } = liveStateFiles(nodeOf('b'));
     assert.match(await ask(overTls(key, certificate), redisLink, 'get', 'srtp'), /a key/);
-    const stranger = makeLastingCertificate(Buffer.alloc(32, 1), 'wardline live state');
+    const stranger = deriveCertificate(Buffer.alloc(32, 1), 'wardline live state');
     const [otherKey, other] = [`${folder}/key.pem`, `${folder}/certificate.pem`];
     await writeFile(otherKey, stranger.key);
     await writeFile(other, stranger.certificate);
@@ -120,10 +123,10 @@ spec('the live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
     await assertRejects(ask(['-h', NODE_A, '--tls', '--cacert', certificate], redisLink, 'get', 'srtp'));
   });
 
-  it('outlives a crash of its Redis here and there, and never touches a disk (rule 10)', async () => {
+  it('survives a Redis crash on both nodes, and never writes to disk (rule 10)', async () => {
     await end(ownOfA);
     ownOfA = await startRedis('a', 'own');
-    await waitFor('it takes writes again', async () =>
+    await waitFor('Redis accepts writes again', async () =>
       (await ask([], redisOwn, 'set', 'later', 'too').catch(String)).includes('OK'),
     );
     await whenKnownAtB('later', 'too');

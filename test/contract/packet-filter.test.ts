@@ -1,4 +1,4 @@
-/** The packet filter, loaded by nft into a network namespace, judged by what passes from a second one. */
+/** Loads the packet filter into a network namespace with nft, and tests what passes from a second namespace. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '../../cluster/base/clock.js';
@@ -20,7 +20,7 @@ const NODE = '10.77.0.1';
 const SERVICE = '10.77.0.11';
 const PARTNER = '10.77.0.2';
 const DR = '10.78.0.1';
-const STRANGER = '10.77.0.150';
+const UNKNOWN_HOST = '10.77.0.150';
 
 const prefix = `wl-nft${String(systemRng().integer(0, 999_999))}`;
 const nodeSpace = `${prefix}-node`;
@@ -29,13 +29,13 @@ const lanSpace = `${prefix}-lan`;
 const inNode = (...command: string[]): Promise<string> => run(inNamespace(nodeSpace, command), { clock });
 const inLan = (...command: string[]): Promise<string> => run(inNamespace(lanSpace, command), { clock });
 
-/** A node, and a LAN on which partner, DR and a stranger are addresses of one machine. */
+/** Creates a node and a LAN on which one machine has the addresses of the partner, the DR node and an unknown host. */
 async function openNamespaces(): Promise<void> {
   for (const namespace of [nodeSpace, lanSpace]) await run(['ip', 'netns', 'add', namespace], { clock });
   await inNode('ip', 'link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', lanSpace);
   for (const address of [`${NODE}/24`, `${SERVICE}/32`])
     await inNode('ip', 'address', 'add', address, 'dev', 'eth0');
-  for (const address of [`${PARTNER}/24`, `${STRANGER}/24`, `${DR}/32`]) {
+  for (const address of [`${PARTNER}/24`, `${UNKNOWN_HOST}/24`, `${DR}/32`]) {
     await inLan('ip', 'address', 'add', address, 'dev', 'eth0');
   }
   for (const name of ['lo', 'eth0']) await inNode('ip', 'link', 'set', name, 'up');
@@ -49,14 +49,14 @@ async function closeNamespaces(): Promise<void> {
   }
 }
 
-/** Loading twice proves that it replaces itself. */
+/** Loads the rules twice, to prove that the table replaces itself. */
 async function loadRules(): Promise<void> {
   for (let time = 0; time < 2; time += 1) {
     await run(inNamespace(nodeSpace, ['nft', '-f', '-']), { clock, input: rules });
   }
 }
 
-/** A program on the node that lives as long as the test. */
+/** Runs a program on the node for the duration of the test. */
 function startOnNode(t: TestContext, command: readonly string[]): () => string {
   const [program, ...args] = diesWithParent(inNamespace(nodeSpace, command));
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -86,8 +86,8 @@ function connect(from: string, address: string, port: number): Promise<string> {
 }
 
 /**
- * Sends one TCP segment that belongs to no connection, from a raw socket. Arguments: from, to, port, flags.
- * Prints the flags of what comes back within half a second, or "nothing".
+ * Sends one TCP segment that belongs to no connection from a raw socket. Its arguments are source, target, port and
+ * flags. It prints the flags of any reply within half a second, or "nothing".
  */
 const SEGMENT = `
 import socket, struct, sys, time
@@ -114,11 +114,14 @@ const RST = 0x04;
 const PUSH_ACK = 0x18;
 
 async function sendSegment(port: number, flags: number, target = SERVICE): Promise<string> {
-  const output = await inLan('python3', '-c', SEGMENT, STRANGER, target, String(port), String(flags));
+  const output = await inLan('python3', '-c', SEGMENT, UNKNOWN_HOST, target, String(port), String(flags));
   return output.trim();
 }
 
-/** @returns what arrived at a UDP port of the node from the stranger */
+/**
+ * Sends UDP from the unknown host to a port of the node.
+ * @returns The number of bytes received.
+ */
 async function sendUdp(t: TestContext, address: string, port: number, bytes: number): Promise<number> {
   const listener = `UDP-RECV:${String(port)},bind=${address}`;
   const received = startOnNode(t, ['socat', '-b', '65000', '-u', listener, 'STDOUT']);
@@ -127,7 +130,7 @@ async function sendUdp(t: TestContext, address: string, port: number, bytes: num
     return listing !== '' || notYet(listing);
   });
   const input = 'x'.repeat(bytes);
-  const target = `UDP:${address}:${String(port)},bind=${STRANGER}`;
+  const target = `UDP:${address}:${String(port)},bind=${UNKNOWN_HOST}`;
   await run(inNamespace(lanSpace, ['socat', '-b', '65000', '-u', 'STDIN', target]), { clock, input });
   await waitFor('it arrives', () => received().length === bytes || notYet(received().length), {
     deadlineMs: 1000,
@@ -135,7 +138,7 @@ async function sendUdp(t: TestContext, address: string, port: number, bytes: num
   return received().length;
 }
 
-spec('nft and the packet filter', (it) => {
+spec('packet filter syntax', (it) => {
   for (const [of, nodeId] of [
     [site, 'a'],
     [site, 'd'],
@@ -148,7 +151,7 @@ spec('nft and the packet filter', (it) => {
     });
   }
 
-  it('nft refuses rules with an unknown word, so that the check above can fail', async () => {
+  it('nft rejects an unknown keyword, which proves that its check can fail', async () => {
     const checked = run(['unshare', '--net', 'nft', '-c', '-f', '-'], {
       clock,
       input: rules.replace('notrack', 'nottrack'),
@@ -168,46 +171,46 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     assert.is((await inNode('nft', 'list', 'tables')).trim(), 'table inet wardline');
   });
 
-  it('lets the partner reach live state where it is encrypted, and no stranger', async (t) => {
+  it('allows only the partner to reach Redis, and only on the TLS port', async (t) => {
     await listenTcp(t, NODE, site.ports.redisLink);
     await connect(PARTNER, NODE, site.ports.redisLink);
-    await assertRejects(connect(STRANGER, NODE, site.ports.redisLink), /timed out/i);
+    await assertRejects(connect(UNKNOWN_HOST, NODE, site.ports.redisLink), /timed out/i);
     await assertRejects(connect(DR, NODE, site.ports.redisLink), /timed out/i);
     await listenTcp(t, NODE, site.ports.redisOwn);
     await assertRejects(connect(PARTNER, NODE, site.ports.redisOwn), /timed out/i);
   });
 
-  it('lets every voter reach the store, and no stranger', async (t) => {
+  it('allows every voter to reach the store, and blocks unknown hosts', async (t) => {
     await listenTcp(t, NODE, site.ports.rqliteRaft);
     for (const voter of [PARTNER, DR]) await connect(voter, NODE, site.ports.rqliteRaft);
-    await assertRejects(connect(STRANGER, NODE, site.ports.rqliteRaft), /timed out/i);
+    await assertRejects(connect(UNKNOWN_HOST, NODE, site.ports.rqliteRaft), /timed out/i);
   });
 
-  it('lets anybody reach SIP and the panel, on its own and on the service address', async (t) => {
+  it('allows any host to reach SIP and the panel on the node and service addresses', async (t) => {
     for (const address of [NODE, SERVICE]) {
       for (const port of [site.ports.sip, site.ports.sipTls, site.ports.panel]) {
         await listenTcp(t, address, port);
-        await connect(STRANGER, address, port);
+        await connect(UNKNOWN_HOST, address, port);
       }
     }
   });
 
-  it('takes media mid-stream on a service address', async (t) => {
+  it('accepts media mid-stream on a service address', async (t) => {
     assert.is(await sendUdp(t, SERVICE, 30_002, 172), 172);
   });
 
-  it('takes a SIP message in fragments on a service address', async (t) => {
+  it('accepts a fragmented SIP message on a service address', async (t) => {
     assert.is(await sendUdp(t, SERVICE, site.ports.sip, 4000), 4000);
   });
 
-  it("answers a segment of a connection that the partner had with RST, on SIP and on the phone's side", async () => {
+  it("answers segments of the partner's connections with RST, on the SIP port and on ephemeral ports", async () => {
     for (const port of [site.ports.sip, 45_000]) {
       const flags = Number(await sendSegment(port, PUSH_ACK));
       assert.is(flags & RST, RST, `port ${String(port)}: flags ${String(flags)}`);
     }
   });
 
-  it('does not answer who tries the other ports', async () => {
+  it('silently drops traffic to other ports', async () => {
     assert.is(await sendSegment(site.ports.redisOwn, SYN), 'nothing');
     assert.is(await sendSegment(45_000, SYN), 'nothing');
     assert.is(await sendSegment(45_000, PUSH_ACK, NODE), 'nothing');
@@ -218,7 +221,7 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     assert.ok(true);
   });
 
-  it('lets adverts of the partner in and those of a stranger not', async () => {
+  it('accepts VRRP advertisements from the partner but not from an unknown host', async () => {
     const arrived = async (from: string): Promise<boolean> => {
       const before = await counted();
       await inLan('python3', '-c', ADVERT, from, NODE);
@@ -235,11 +238,11 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     );
     await inNode('nft', 'add', 'rule', 'inet', 'wardline', 'seen', 'ip', 'protocol', 'vrrp', 'counter');
     assert.ok(await arrived(PARTNER));
-    assert.not.ok(await arrived(STRANGER));
+    assert.not.ok(await arrived(UNKNOWN_HOST));
   });
 });
 
-/** Sends one packet of protocol 112. */
+/** Sends one packet of IP protocol 112 (VRRP). */
 const ADVERT = `
 import socket, sys
 raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, 112)
@@ -247,7 +250,7 @@ raw.bind((sys.argv[1], 0))
 raw.sendto(bytes(12), (sys.argv[2], 0))
 `;
 
-/** VRRP packets behind the filter. */
+/** Counts the VRRP packets that have passed the filter. */
 async function counted(): Promise<number> {
   const listing = await inNode('nft', 'list', 'chain', 'inet', 'wardline', 'seen');
   return Number(/packets (\d+)/.exec(listing)?.[1]);

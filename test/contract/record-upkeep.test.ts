@@ -1,9 +1,9 @@
-/** What is done about call records that no call control looks after any more, in a real store. */
+/** Tests the housekeeping of abandoned and old CDRs against a real store. */
 import type { SqlValue } from '../../cluster/store/store-port.js';
 import type { CallRow } from '../../cluster/store/cdr/plan-call-statements.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
 import { planCallStatements } from '../../cluster/store/cdr/plan-call-statements.js';
-import { RqliteCallRecords } from '../../cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteCdrs } from '../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteRecordUpkeep } from '../../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
@@ -26,14 +26,14 @@ const ROW: CallRow = {
   waited_ms: null,
   talked_ms: null,
   seat: null,
-  call_taker: null,
+  agent: null,
   end_reason: null,
   mos: null,
   recording: null,
 };
 
-spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {
-  it('are ended, until a node that comes back knows better, and deleted when they are old', async (t) => {
+spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
+  it('closes abandoned CDRs, lets a returning node correct them, and deletes old ones', async (t) => {
     const { client: store } = await startRqlited(t);
     await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const write = async (row: Partial<CallRow> & Pick<CallRow, 'call_id'>): Promise<void> => {
@@ -59,7 +59,7 @@ spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {
       );
       return rows.map((row) => String(row['call_id']));
     };
-    const records = new RqliteCallRecords({ store, deadlineMs: DEADLINE_MS });
+    const records = new RqliteCdrs({ store, deadlineMs: DEADLINE_MS });
     const upkeep = new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS });
     const endOf = async (callId: string): Promise<unknown> => {
       const { call, steps } = (await records.findCall(callId)) ?? {};
@@ -68,7 +68,7 @@ spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {
 
     await write({ call_id: 'lost' });
     await write({ call_id: 'talking', opened_wall_ms: 100 });
-    for (const nowWallMs of [200, 300]) await upkeep.closeForgotten(100, nowWallMs);
+    for (const nowWallMs of [200, 300]) await upkeep.closeAbandoned(100, nowWallMs);
     assert.equal(await endOf('lost'), ['notRecorded', 7, 'queued a,ended b']);
     assert.equal(await endOf('talking'), [null, null, 'queued a']);
     await write({ call_id: 'lost', revision: 6, ended_wall_ms: 50, end_reason: 'completed' });
@@ -89,7 +89,7 @@ spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {
     assert.is(await upkeep.deleteOld(150), false);
   });
 
-  it('have ended sessions beside them, which are forgotten, but for those of an account', async (t) => {
+  it('deletes old session revocations but keeps those of accounts', async (t) => {
     const { client: store } = await startRqlited(t);
     await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const ended = ['session-1', 'account-1', 'session-2'].map(
@@ -98,7 +98,7 @@ spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {
     const account =
       "INSERT INTO accounts (account_id, name, revision, json) VALUES ('account-1', 'li', 1, '{}')";
     await store.execute([...ended, [account]], DEADLINE_MS);
-    await new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS }).forgetRevocations(12);
+    await new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS }).deleteRevocations(12);
     const left = await store.query(
       ['SELECT subject FROM session_revocations ORDER BY 1'],
       'strong',

@@ -1,4 +1,4 @@
-/** The store's adapter against a real rqlited, and against servers that behave badly. */
+/** Tests the store adapter against a real rqlited and against misbehaving servers. */
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -22,8 +22,8 @@ async function startServer(t: TestContext, listener: RequestListener): Promise<R
   return new RqliteClient({ host: HOST, port: (server.address() as AddressInfo).port, clock });
 }
 
-spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
-  it('what is written is read, in one transaction, with its parameters as they are', async (t) => {
+spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
+  it('writes in one transaction and reads parameters back unchanged', async (t) => {
     const { client: store } = await startRqlited(t);
     await store.execute([['CREATE TABLE note (id TEXT PRIMARY KEY, text TEXT)']], 2000);
     const text = `quote ' " ? and 中文`;
@@ -50,7 +50,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     assert.ok(status.term >= 1 && status.appliedIndex > 0);
   });
 
-  it('a server that does not answer is an error within the deadline, whatever trickles in', async (t) => {
+  it('times out on a server that is silent or only trickles bytes', async (t) => {
     const silent = await startServer(t, () => undefined);
     await assertRejects(silent.raftStatus(200), /no answer|timeout/);
     const trickling = await startServer(t, (_request, response) => {
@@ -64,7 +64,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     await assertRejects(nobody.raftStatus(500), /ECONNREFUSED/);
   });
 
-  it('a write is sent once, also when the connection breaks or the server fails', async (t) => {
+  it('sends a write only once, even if the connection breaks or the server fails', async (t) => {
     let requests = 0;
     const breaking = await startServer(t, (request) => {
       requests += 1;
@@ -80,7 +80,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     assert.is(requests, 2);
   });
 
-  it('a store without a leader says that nobody knows whether it was written', async (t) => {
+  it('reports an unknown write outcome when there is no leader', async (t) => {
     const body = await startServer(t, (_request, response) => {
       response.writeHead(503).end('leader not found');
     });
@@ -107,7 +107,7 @@ spec('the store by rqlite-js', { deadlineMs: 30_000 }, (it) => {
     );
   });
 
-  it('rubbish as an answer is no exception of the program', async (t) => {
+  it('treats a malformed response as an operational error', async (t) => {
     for (const text of ['', 'null', '[]', '{"results":7}', '{"store":{"raft":[]}}', '<html>']) {
       const server = await startServer(t, (_request, response) => {
         response.end(text);

@@ -1,13 +1,18 @@
-/** drachtio-srf 5.0.29, unmodified, between two phones: createB2BUA with its options, proxyRequest, transfers. */
+/**
+ * Tests unmodified drachtio-srf 5.0.29 between two phones: `createB2BUA` and its options, `proxyRequest`, and
+ * transfers.
+ */
 import type { RawDialog } from '../support/sip/raw-dialog.js';
 import type { RawSipPeer, ReceivedSip } from '../support/sip/raw-sip-peer.js';
-import { answerOutside, SipBench } from '../support/sip/sip-bench.js';
+import { respondOutOfDialog, SipBench } from '../support/sip/sip-bench.js';
 import { allOf, headerOf, sdp, type HeaderList, type SipText } from '../support/sip/sip-text.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 
 let bench: SipBench;
 
-/** A phone has called, the application has begun createB2BUA, the INVITE of the other leg has arrived. */
+/**
+ * A call in setup: phone A has called, the application has started `createB2BUA`, and phone B has received its INVITE.
+ */
 interface Legs {
   readonly a: RawDialog;
   readonly b: RawDialog;
@@ -48,12 +53,12 @@ async function dialogsOf(legs: Legs): Promise<{ readonly uas: string; readonly u
   return { uas: made.uas.dialog, uac: made.uac.dialog };
 }
 
-spec('an application between two phones', (it, before) => {
+spec('B2BUA and proxy applications', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t, { application: { methods: ['invite'] } });
   });
 
-  it('offer and answer pass unchanged, and each leg is a call of its own', async (t) => {
+  it('passes offer and answer unchanged and gives each leg its own Call-ID', async (t) => {
     const legs = await beginLegs(t);
     assert.is(legs.inviteB.body, legs.inviteA.body);
     assert.is.not(headerOf(legs.inviteB, 'Call-ID'), headerOf(legs.inviteA, 'Call-ID'));
@@ -67,13 +72,13 @@ spec('an application between two phones', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('the SDP for either leg may be given as a text', async (t) => {
+  it('accepts the SDP for either leg as a string', async (t) => {
     const legs = await beginLegs(t, { localSdpA: sdp(44_000), localSdpB: sdp(44_002) });
     assert.is(legs.inviteB.body, sdp(44_002));
     assert.is((await answerLegs(legs)).body, sdp(44_000));
   });
 
-  it('the SDP for the calling leg may come from a function or a promise', async (t) => {
+  it('accepts the SDP for the calling leg from a function or a promise', async (t) => {
     for (const kind of ['function', 'promise']) {
       const legs = await beginLegs(t, { localSdpA: { kind, sdp: sdp(44_004) } });
       assert.is((await answerLegs(legs)).body, sdp(44_004));
@@ -81,7 +86,7 @@ spec('an application between two phones', (it, before) => {
     }
   });
 
-  it('an application that fails to make its SDP ends the leg that was answered', async (t) => {
+  it('hangs up the answered leg when the application fails to produce its SDP', async (t) => {
     const legs = await beginLegs(t, { localSdpA: { kind: 'throws', sdp: '' } });
     legs.b.answer(legs.inviteB, 200, { body: sdp() });
     await legs.b.incoming('ACK');
@@ -89,7 +94,7 @@ spec('an application between two phones', (it, before) => {
     assert.match((await bench.failure(legs.command)).message, /cannot make an SDP/);
   });
 
-  it('headers of the call that are named pass to the other leg, and so do those of the answer', async (t) => {
+  it('forwards only the listed request and response headers to the other leg', async (t) => {
     const legs = await beginLegs(
       t,
       { proxyRequestHeaders: ['X-Ward', 'Subject'], proxyResponseHeaders: ['X-Bed'] },
@@ -114,7 +119,7 @@ spec('an application between two phones', (it, before) => {
     assert.is(headerOf(ok, 'X-Other'), '');
   });
 
-  it('all headers pass but those that are taken out, and never those of the dialog', async (t) => {
+  it('forwards all headers except excluded ones and dialog headers', async (t) => {
     const legs = await beginLegs(
       t,
       { proxyRequestHeaders: ['all', '-X-Secret'] },
@@ -134,14 +139,14 @@ spec('an application between two phones', (it, before) => {
     await bench.failure(legs.command);
   });
 
-  it('headers for the answer may be given, as data or by a function', async (t) => {
+  it('accepts response headers as an object or from a function', async (t) => {
     const first = await beginLegs(t, { responseHeaders: { 'X-Made': 'as data' } });
     assert.is(headerOf(await answerLegs(first), 'X-Made'), 'as data');
     const second = await beginLegs(t, { responseHeaders: 'function' });
     assert.is(headerOf(await answerLegs(second), 'X-Made'), 'by a function');
   });
 
-  it('a refusal passes to the caller with its reason', async (t) => {
+  it('forwards a rejection to the caller with its reason phrase', async (t) => {
     const legs = await beginLegs(t);
     legs.b.answer(legs.inviteB, 486, { reason: 'Busy Here' });
     const busy = await legs.a.response(legs.inviteA, 486);
@@ -150,7 +155,7 @@ spec('an application between two phones', (it, before) => {
     assert.is((await bench.failure(legs.command)).status, 486);
   });
 
-  it('with passFailure false the application answers the refused call itself', async (t) => {
+  it('leaves the final response to the application when passFailure is false', async (t) => {
     const a = await bench.startCall(t);
     const phoneB = await bench.openPeer(t);
     const inviteA = a.invite();
@@ -168,7 +173,7 @@ spec('an application between two phones', (it, before) => {
     a.ackFailure(inviteA, await a.response(inviteA, 480));
   });
 
-  it('180 and early media pass, or stay with the application when it says so', async (t) => {
+  it('forwards 180 and early media unless passProvisionalResponses is false', async (t) => {
     const legs = await beginLegs(t);
     legs.b.answer(legs.inviteB, 180);
     await legs.a.response(legs.inviteA, 180);
@@ -184,7 +189,7 @@ spec('an application between two phones', (it, before) => {
     );
   });
 
-  it('the caller gives up: CANCEL with its Reason to the callee, 487 to both', async (t) => {
+  it('forwards a CANCEL with its Reason header and ends both legs with 487', async (t) => {
     const legs = await beginLegs(t);
     legs.b.answer(legs.inviteB, 180);
     await legs.a.response(legs.inviteA, 180);
@@ -193,13 +198,13 @@ spec('an application between two phones', (it, before) => {
     legs.a.ackFailure(legs.inviteA, await legs.a.response(legs.inviteA, 487));
     const cancel = await legs.phoneB.expectRequest('CANCEL');
     assert.is(headerOf(cancel, 'Reason'), 'SIP;cause=487');
-    answerOutside(cancel, 200);
+    respondOutOfDialog(cancel, 200);
     legs.b.answer(legs.inviteB, 487);
     await legs.b.incoming('ACK');
     assert.is((await bench.failure(legs.command)).status, 487);
   });
 
-  it('a call without offer: the SDP of the callee goes up with the 200, the answer down with the ACK', async (t) => {
+  it("handles a delayed offer: the callee's offer goes in the 200 and the answer in the ACK", async (t) => {
     const a = await bench.startCall(t);
     const phoneB = await bench.openPeer(t);
     const inviteA = a.request('INVITE', { headers: [a.contact] });
@@ -242,21 +247,21 @@ spec('an application between two phones', (it, before) => {
     await dialogsOf(legs);
   });
 
-  it('a 200 of the callee without Contact is a 500 for the caller', async (t) => {
+  it("sends 500 to the caller when the callee's 200 has no Contact", async (t) => {
     const legs = await beginLegs(t);
-    answerOutside(legs.inviteB, 200);
+    respondOutOfDialog(legs.inviteB, 200);
     legs.a.ackFailure(legs.inviteA, await legs.a.response(legs.inviteA, 500));
     assert.is((await bench.failure(legs.command)).status, 500);
   });
 
-  it('a call without Contact is refused and reaches no phone', async (t) => {
+  it('rejects an INVITE without Contact with 400', async (t) => {
     const a = await bench.startCall(t);
     const invite = a.request('INVITE', { body: sdp() });
     const refused = await a.response(invite, 400);
     a.ackFailure(invite, refused);
   });
 
-  it('a re-INVITE of the callee before the ACK of the caller waits for it', async (t) => {
+  it("defers a re-INVITE from the callee until the caller's ACK arrives", async (t) => {
     const legs = await beginLegs(t);
     legs.b.answer(legs.inviteB, 200, { body: sdp(43_000) });
     await legs.b.incoming('ACK');
@@ -277,7 +282,7 @@ spec('an application between two phones', (it, before) => {
     await bench.application.do('dialog', { dialog: uac });
   });
 
-  it('a proxied call passes with one more Via, and the answer without it', async (t) => {
+  it('adds a Via to a proxied INVITE and removes it from the response', async (t) => {
     const a = await bench.startCall(t);
     const phoneB = await bench.openPeer(t);
     const invite = a.invite();
@@ -307,7 +312,7 @@ spec('an application between two phones', (it, before) => {
     await a.response(bye, 200);
   });
 
-  it('a proxied call goes to the next destination when the first refuses', async (t) => {
+  it('proxies to the next destination when the first rejects the call', async (t) => {
     const a = await bench.startCall(t);
     const [first, second] = [await bench.openPeer(t), await bench.openPeer(t)];
     const invite = a.invite();
@@ -328,12 +333,12 @@ spec('an application between two phones', (it, before) => {
   });
 });
 
-spec('transfers by an application', (it, before) => {
+spec('call transfer through an application', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t, { application: { methods: ['invite', 'refer'] } });
   });
 
-  it('a phone asks for a transfer, the application accepts it and reports its progress', async (t) => {
+  it('lets the application accept a REFER and report progress with NOTIFY', async (t) => {
     const { call, dialog } = await bench.answeredCall(t, { listen: ['refer'] });
     const refer = call.request('REFER', {
       headers: [['Refer-To', '<sip:surgery@127.0.0.1>'], call.contact],
@@ -356,12 +361,12 @@ spec('transfers by an application', (it, before) => {
       call.answer(notify, 200);
       assert.is((await bench.application.result(command))['status'], 200);
     }
-    // The end of the subscription is not the end of the call.
+    // Terminating the subscription must not terminate the call.
     await call.exchange('BYE', 200);
     await bench.application.dialogEvent(dialog, 'destroy');
   });
 
-  it('the application asks a phone to transfer, and gets its NOTIFY', async (t) => {
+  it("lets the application send a REFER and receive the phone's NOTIFY", async (t) => {
     const { call, dialog } = await bench.madeCall(t, {}, ['notify']);
     const replaces = 'abc%40phone%3Bto-tag%3D1%3Bfrom-tag%3D2';
     const command = bench.application.begin('dialogRequest', {
@@ -387,7 +392,7 @@ spec('transfers by an application', (it, before) => {
     await call.response(notify, 200);
   });
 
-  it('an INVITE with Replaces reaches the application, which takes it for the call it names', async (t) => {
+  it('delivers an INVITE with Replaces to the application, which replaces the named call', async (t) => {
     const { call: old, dialog } = await bench.answeredCall(t);
     const call = await bench.startCall(t);
     const value = `${old.callId};to-tag=${old.remoteTag};from-tag=${old.localTag}`;

@@ -1,17 +1,19 @@
-/** drachtio-srf 5.0.29, unmodified, makes calls: createUAC, request, cancel, credentials, redirections. */
+/**
+ * Tests outgoing calls with unmodified drachtio-srf 5.0.29: `createUAC`, `request`, CANCEL, credentials and redirects.
+ */
 import { isRequest } from '../support/sip/raw-sip-peer.js';
-import { answerOutside, SipBench } from '../support/sip/sip-bench.js';
+import { respondOutOfDialog, SipBench } from '../support/sip/sip-bench.js';
 import { allOf, cseqOf, headerOf, sdp, tagOf } from '../support/sip/sip-text.js';
 import { assert, spec } from '../support/spec.js';
 
 let bench: SipBench;
 
-spec('an application that makes calls', (it, before) => {
+spec('outgoing calls from an application', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t);
   });
 
-  it('createUAC offers its SDP, gets the answer and sends the ACK', async (t) => {
+  it('createUAC sends its offer, receives the answer and sends the ACK', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t, { headers: { 'X-Case': '7' } });
     assert.is(invite.body, sdp());
     assert.is(headerOf(invite, 'X-Case'), '7');
@@ -26,7 +28,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is((made['remote'] as { sdp: string }).sdp, sdp(42_000));
   });
 
-  it('the ACK is sent again for every 200 that comes again', async (t) => {
+  it('resends the ACK for every retransmitted 200', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 200, { body: sdp() });
     await callee.incoming('ACK');
@@ -35,7 +37,7 @@ spec('an application that makes calls', (it, before) => {
     await callee.incoming('ACK');
   });
 
-  it('the callee hangs up, and the application is told', async (t) => {
+  it('notifies the application when the callee hangs up', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 200, { body: sdp() });
     await callee.incoming('ACK');
@@ -44,7 +46,7 @@ spec('an application that makes calls', (it, before) => {
     await bench.application.dialogEvent(dialog, 'destroy');
   });
 
-  it('180 and early media are told, and both have been of the same call', async (t) => {
+  it('reports 180 and early media as provisional responses of the same call', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 100);
     callee.answer(invite, 180);
@@ -57,7 +59,7 @@ spec('an application that makes calls', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('a refusal is an error with its status, and the engine has sent the ACK', async (t) => {
+  it('acknowledges a rejection and reports it as an error with its status', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 486, { reason: 'Busy Here' });
     const ack = await callee.incoming('ACK');
@@ -66,7 +68,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is(failure.status, 486);
   });
 
-  it('a refusal that is retransmitted gets its ACK again and is told once', async (t) => {
+  it('acknowledges a retransmitted rejection again and reports it once', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 503);
     await callee.incoming('ACK');
@@ -75,13 +77,13 @@ spec('an application that makes calls', (it, before) => {
     assert.is((await bench.failure(command)).status, 503);
   });
 
-  it('a redirection without followRedirects is an error with the status 302', async (t) => {
+  it('reports a redirect as an error with status 302 without followRedirects', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 302, { headers: [['Contact', '<sip:other@127.0.0.1:9>']] });
     assert.is((await bench.failure(command)).status, 302);
   });
 
-  it('followRedirects calls the contact of the 302', async (t) => {
+  it('calls the Contact of a 302 with followRedirects', async (t) => {
     const second = await bench.openPeer(t);
     const { invite, callee, command } = await bench.receiveCall(t, { followRedirects: true });
     callee.answer(invite, 302, { headers: [['Contact', `<${second.uri('second')}>`]] });
@@ -93,7 +95,7 @@ spec('an application that makes calls', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('followRedirects with keepUriOnRedirect keeps the request-URI and changes the next hop', async (t) => {
+  it('changes only the next hop on a redirect with keepUriOnRedirect', async (t) => {
     const second = await bench.openPeer(t);
     const { peer, invite, callee, command } = await bench.receiveCall(t, {
       followRedirects: true,
@@ -106,7 +108,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is((await bench.failure(command)).status, 486);
   });
 
-  it('an outbound proxy gets the INVITE with the request-URI unchanged', async (t) => {
+  it('sends the INVITE to an outbound proxy with the Request-URI unchanged', async (t) => {
     const proxy = await bench.openPeer(t);
     const uri = 'sip:somebody@example.invalid';
     const command = bench.application.begin('createUAC', {
@@ -119,7 +121,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is((await bench.failure(command)).status, 404);
   });
 
-  it('callingNumber makes From and Contact, and localhost becomes the address of the engine', async (t) => {
+  it("builds From and Contact from callingNumber and replaces localhost with the engine's address", async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t, {
       callingNumber: '4711',
       callingName: 'Station 4',
@@ -132,7 +134,7 @@ spec('an application that makes calls', (it, before) => {
     await bench.failure(command);
   });
 
-  it('a challenge is answered with the same Call-ID and From tag and the next CSeq', async (t) => {
+  it('answers a challenge with the same Call-ID and From tag and the next CSeq', async (t) => {
     for (const [status, challenge, credentials] of [
       [401, 'WWW-Authenticate', 'Authorization'],
       [407, 'Proxy-Authenticate', 'Proxy-Authorization'],
@@ -154,7 +156,7 @@ spec('an application that makes calls', (it, before) => {
     }
   });
 
-  it('credentials may come from a function', async (t) => {
+  it('accepts credentials from a function', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t, { auth: ['u', 'p'] });
     callee.answer(invite, 401, { headers: [['WWW-Authenticate', 'Digest realm="r", nonce="n2"']] });
     const again = await peer.expectRequest('INVITE');
@@ -163,7 +165,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is((await bench.failure(command)).status, 403);
   });
 
-  it('a challenge without its header reaches the application as the failure it is', async (t) => {
+  it('reports a 407 without a challenge header to the application as a failure', async (t) => {
     const { invite, callee, command } = await bench.receiveCall(t, {
       auth: { username: 'u', password: 'p' },
     });
@@ -171,7 +173,7 @@ spec('an application that makes calls', (it, before) => {
     assert.is((await bench.failure(command)).status, 407);
   });
 
-  it('an INVITE without offer: the application sends its answer with the ACK', async (t) => {
+  it("sends the application's answer in the ACK of an INVITE without an offer", async (t) => {
     const peer = await bench.openPeer(t);
     const command = bench.application.begin('createUAC', { uri: peer.uri(), options: { noAck: true } });
     const invite = await peer.expectRequest('INVITE');
@@ -186,30 +188,33 @@ spec('an application that makes calls', (it, before) => {
     assert.is(headerOf(ack, 'Content-Type'), 'application/sdp');
   });
 
-  it('a 200 without Contact is acknowledged and is the error 500 for the application', async (t) => {
+  it('acknowledges a 200 without Contact and reports error 500 to the application', async (t) => {
     const { peer, invite, command } = await bench.receiveCall(t);
-    answerOutside(invite, 200);
+    respondOutOfDialog(invite, 200);
     assert.is((await bench.failure(command)).status, 500);
     await peer.expectRequest('ACK');
   });
 
-  it('a port where nobody listens is a 503 or a 408, not silence', async (t) => {
-    const impatient = await SipBench.start(t, { engine: { config: { timers: { t1Ms: 50 } } } });
+  it('reports 503 or 408 for a closed port', async (t) => {
+    const shortTimerBench = await SipBench.start(t, { engine: { config: { timers: { t1Ms: 50 } } } });
     const options = { localSdp: sdp() };
-    const command = impatient.application.begin('createUAC', { uri: 'sip:nobody@127.0.0.1:9', options });
-    const { status = 0 } = await impatient.failure(command);
+    const command = shortTimerBench.application.begin('createUAC', {
+      uri: 'sip:nobody@127.0.0.1:9',
+      options,
+    });
+    const { status = 0 } = await shortTimerBench.failure(command);
     assert.ok([408, 503].includes(status), String(status));
   });
 
-  it('a callee that says nothing is a 408 after 64 times T1, and has got the INVITE again and again', async (t) => {
-    const impatient = await SipBench.start(t, { engine: { config: { timers: { t1Ms: 20 } } } });
-    const { peer, command } = await impatient.receiveCall(t);
-    assert.is((await impatient.failure(command)).status, 408);
-    // The seventh is due one T1 before the end, and may be late by that.
+  it('retransmits an unanswered INVITE and reports 408 after 64*T1', async (t) => {
+    const shortTimerBench = await SipBench.start(t, { engine: { config: { timers: { t1Ms: 20 } } } });
+    const { peer, command } = await shortTimerBench.receiveCall(t);
+    assert.is((await shortTimerBench.failure(command)).status, 408);
+    // The seventh transmission is due one T1 before the timeout and may miss it.
     assert.ok(peer.count(isRequest('INVITE')) >= 6);
   });
 
-  it('what cannot be sent is refused with words', async () => {
+  it('rejects a request that cannot be sent with a descriptive error', async () => {
     const { address, port } = bench.at;
     const myself = bench.application.begin('request', {
       uri: `sip:${address}:${String(port)}`,
@@ -223,11 +228,11 @@ spec('an application that makes calls', (it, before) => {
     assert.match((await bench.failure(body)).message, /content-type/i);
   });
 
-  it('request sends OPTIONS and MESSAGE outside of a dialog and tells every answer', async (t) => {
+  it('sends out-of-dialog OPTIONS and MESSAGE and reports each response', async (t) => {
     const peer = await bench.openPeer(t);
     const first = bench.application.begin('request', { uri: peer.uri(), options: { method: 'OPTIONS' } });
     const options = await peer.expectRequest('OPTIONS');
-    answerOutside(options, 200);
+    respondOutOfDialog(options, 200);
     assert.is((await bench.application.result(first))['status'], 200);
     const second = bench.application.begin('request', {
       uri: peer.uri(),
@@ -235,25 +240,25 @@ spec('an application that makes calls', (it, before) => {
     });
     const message = await peer.expectRequest('MESSAGE');
     assert.is(message.body, 'Grüße');
-    answerOutside(message, 480);
+    respondOutOfDialog(message, 480);
     assert.is((await bench.application.result(second))['status'], 480);
   });
 
-  it('a CANCEL before any response waits for the first one (RFC 3261 9.1)', async (t) => {
+  it('holds a CANCEL until the first response arrives (RFC 3261 9.1)', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
-    // The peer may have the INVITE before the application hears that it is out.
+    // The peer may receive the INVITE before the application learns that it was sent.
     await bench.application.expect('the INVITE is out', 'sent', { of: command });
     const cancel = bench.application.begin('cancel', { of: command });
     callee.answer(invite, 100);
     const arrived = await peer.expectRequest('CANCEL');
     assert.is(headerOf(arrived, 'Via'), headerOf(invite, 'Via'));
-    answerOutside(arrived, 200);
+    respondOutOfDialog(arrived, 200);
     callee.answer(invite, 487);
     await bench.application.result(cancel);
     assert.is((await bench.failure(command)).status, 487);
   });
 
-  it('a CANCEL after 180 carries its Reason, and the INVITE ends with 487', async (t) => {
+  it('sends a CANCEL with its Reason after 180, and the INVITE fails with 487', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 180);
     await bench.application.expect('180 is told', 'provisional', { of: command });
@@ -261,18 +266,18 @@ spec('an application that makes calls', (it, before) => {
     await bench.application.do('cancel', { of: command, headers });
     const cancel = await peer.expectRequest('CANCEL');
     assert.is(headerOf(cancel, 'Reason'), headers.Reason);
-    answerOutside(cancel, 200);
+    respondOutOfDialog(cancel, 200);
     callee.answer(invite, 487);
     await callee.incoming('ACK');
     assert.is((await bench.failure(command)).status, 487);
   });
 
-  it('a CANCEL that crosses the 200 ends the call: ACK, then BYE', async (t) => {
+  it('sends ACK and then BYE when a CANCEL crosses the 200', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 180);
     await bench.application.expect('180 is told', 'provisional', { of: command });
     await bench.application.do('cancel', { of: command });
-    answerOutside(await peer.expectRequest('CANCEL'), 481);
+    respondOutOfDialog(await peer.expectRequest('CANCEL'), 481);
     callee.answer(invite, 200, { body: sdp() });
     await callee.incoming('ACK');
     const bye = await callee.incoming('BYE');
@@ -281,7 +286,7 @@ spec('an application that makes calls', (it, before) => {
     await bench.application.dialogEvent(made['dialog'], 'destroy');
   });
 
-  it('two phones answer a forked INVITE: the second gets ACK and BYE', async (t) => {
+  it('sends ACK and BYE to the second phone that answers a forked INVITE', async (t) => {
     const { invite, callee, command, peer } = await bench.receiveCall(t);
     const second = bench.called(peer, invite);
     callee.answer(invite, 200, { body: sdp() });

@@ -1,5 +1,8 @@
-/** drachtio-srf 5.0.29, unmodified, within a dialog: re-INVITE, UPDATE, PRACK, hold, subscriptions, challenges, races. */
-import { answerOutside, SipBench } from '../support/sip/sip-bench.js';
+/**
+ * Tests in-dialog behaviour with unmodified drachtio-srf 5.0.29: re-INVITE, UPDATE, PRACK, hold, subscriptions,
+ * challenges and races.
+ */
+import { respondOutOfDialog, SipBench } from '../support/sip/sip-bench.js';
 import { cseqOf, headerOf, sdp, tagOf, type HeaderList } from '../support/sip/sip-text.js';
 import { assert, spec } from '../support/spec.js';
 
@@ -7,12 +10,12 @@ let bench: SipBench;
 
 const MD5_CHALLENGE = 'Digest realm="r", nonce="n", qop="auth"';
 
-spec('a dialog that a phone has begun', (it, before) => {
+spec('dialog initiated by a phone', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t, { application: { methods: ['invite', 'subscribe'] } });
   });
 
-  it('a re-INVITE of the phone is answered with the SDP of the application', async (t) => {
+  it("answers the phone's re-INVITE with the application's SDP", async (t) => {
     const { call } = await bench.answeredCall(t);
     const invite = call.invite({ body: sdp(40_002, 'sendrecv', 2) });
     const ok = await call.response(invite, 200);
@@ -22,7 +25,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('a re-INVITE goes to the handler of modify, which may also refuse it; the call goes on', async (t) => {
+  it('delivers a re-INVITE to the modify handler, and keeps the call if the handler rejects it', async (t) => {
     const { call, dialog } = await bench.answeredCall(t, { listen: ['modify'] });
     const first = call.invite({ body: sdp(40_004, 'sendrecv', 2) });
     const event = await bench.application.dialogEvent(dialog, 'modify');
@@ -36,7 +39,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('hold and unhold of the phone are told, and answered with recvonly and sendrecv', async (t) => {
+  it('reports hold and unhold, and answers with recvonly and sendrecv', async (t) => {
     const { call, dialog } = await bench.answeredCall(t, { listen: ['hold', 'unhold'] });
     const hold = call.invite({ body: sdp(40_000, 'sendonly', 2) });
     assert.match((await call.response(hold, 200)).body, /a=recvonly/);
@@ -49,7 +52,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.dialogEvent(dialog, 'unhold');
   });
 
-  it('a re-INVITE with the same SDP is told as a refresh', async (t) => {
+  it('reports a re-INVITE with unchanged SDP as a refresh', async (t) => {
     const { call, dialog } = await bench.answeredCall(t, { listen: ['refresh'] });
     const invite = call.invite();
     await call.response(invite, 200);
@@ -57,7 +60,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.dialogEvent(dialog, 'refresh');
   });
 
-  it('modify sends a re-INVITE, and overlapping ones wait for each other', async (t) => {
+  it('modify sends a re-INVITE and serialises overlapping ones', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const ports = [41_010, 41_012, 41_014];
     const commands = ports.map((port) => bench.application.begin('modify', { dialog, sdp: sdp(port) }));
@@ -73,7 +76,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     for (const command of commands) await bench.application.result(command);
   });
 
-  it('modify hold and unhold change the direction of the SDP', async (t) => {
+  it('modify with hold or unhold changes the SDP direction', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     for (const [how, direction] of [
       ['hold', 'inactive'],
@@ -88,7 +91,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     }
   });
 
-  it('a re-INVITE without offer: the application sends its answer with the ACK', async (t) => {
+  it("sends the application's answer in the ACK of a re-INVITE without an offer", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('modify', { dialog });
     const invite = await call.incoming('INVITE');
@@ -100,7 +103,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     assert.is((await call.incoming('ACK')).body, sdp(41_020));
   });
 
-  it('glare: a re-INVITE of the phone while ours is under way gets 491, and ours goes on', async (t) => {
+  it("glare: rejects the phone's re-INVITE with 491 and completes the engine's own", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('modify', { dialog, sdp: sdp(41_030) });
     const theirs = await call.incoming('INVITE');
@@ -111,7 +114,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('a 491 of the phone is the failure of modify, and the call goes on', async (t) => {
+  it('fails modify on a 491 from the phone and keeps the call', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('modify', { dialog, sdp: sdp(41_032) });
     call.answer(await call.incoming('INVITE'), 491);
@@ -120,7 +123,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('INFO, MESSAGE, OPTIONS and NOTIFY of the phone reach their handlers, or are answered 200', async (t) => {
+  it('delivers INFO, MESSAGE, OPTIONS and NOTIFY to their handlers, or answers 200 without one', async (t) => {
     const methods = ['INFO', 'MESSAGE', 'OPTIONS', 'NOTIFY'];
     const headers: HeaderList = [
       ['Content-Type', 'text/plain'],
@@ -139,7 +142,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     }
   });
 
-  it('INFO, MESSAGE, OPTIONS and NOTIFY of the application reach the phone, numbered one after the other', async (t) => {
+  it("sends the application's INFO, MESSAGE, OPTIONS and NOTIFY with consecutive CSeq numbers", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     let last = 0;
     for (const method of ['INFO', 'MESSAGE', 'OPTIONS', 'NOTIFY']) {
@@ -154,7 +157,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     }
   });
 
-  it('UPDATE is answered with the SDP of the application, or by its handler', async (t) => {
+  it("answers UPDATE with the application's SDP, or through its handler", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const first = await call.exchange('UPDATE', 200, { headers: [call.contact], body: sdp() });
     assert.is(first.body, sdp(41_000));
@@ -165,7 +168,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.response(second, 504);
   });
 
-  it('UPDATE of the application reaches the phone with a Contact', async (t) => {
+  it("sends the application's UPDATE with a Contact", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('dialogRequest', {
       dialog,
@@ -178,7 +181,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     assert.is((await bench.application.result(command))['status'], 200);
   });
 
-  it('a new Contact of the phone moves where the requests of the application go', async (t) => {
+  it("sends later requests to the phone's new Contact after a target refresh", async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const moved = call.peer.uri('moved');
     const invite = call.request('INVITE', { headers: [['Contact', `<${moved}>`]], body: sdp() });
@@ -191,7 +194,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('BYE and re-INVITE are sent again with credentials when the phone asks for them', async (t) => {
+  it('resends BYE and re-INVITE with credentials when the phone challenges them', async (t) => {
     const auth = { username: 'u', password: 'p' };
     const { call, dialog } = await bench.answeredCall(t);
     const challenge: HeaderList = [['WWW-Authenticate', MD5_CHALLENGE]];
@@ -214,7 +217,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.result(destroy);
   });
 
-  it('a reliable 183 is repeated until its PRACK, and the application is told (RFC 3262)', async (t) => {
+  it('retransmits a reliable 183 until its PRACK and notifies the application (RFC 3262)', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite({ headers: [['Supported', '100rel']] });
     const { name } = await bench.application.request('INVITE');
@@ -234,7 +237,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('a reliable response to a phone that does not know it is refused', async (t) => {
+  it('fails a reliable response to a phone that does not support 100rel', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -248,7 +251,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     call.ackFailure(invite, await call.response(invite, 480));
   });
 
-  it('a CANCEL before the application has said anything: 200, 487, and the application is told', async (t) => {
+  it('answers a CANCEL before any application response with 200 and 487, and notifies the application', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -264,7 +267,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     );
   });
 
-  it('a CANCEL after 180 ends the same way', async (t) => {
+  it('answers a CANCEL after 180 with 200 and 487, and notifies the application', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -278,7 +281,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.expect('the CANCEL is told', 'cancel', { request: name });
   });
 
-  it('a CANCEL that crosses the 200 is answered and leaves no half of a call', async (t) => {
+  it('answers a CANCEL that crosses the 200 and leaves no half-open call', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const other = await bench.startCall(t);
     const invite = other.invite();
@@ -289,13 +292,13 @@ spec('a dialog that a phone has begun', (it, before) => {
     other.learn(await other.response(invite, 200));
     other.ack(invite);
     const bye = bench.application.begin('destroy', { dialog: made['dialog'] });
-    answerOutside(await other.incoming('BYE'), 200);
+    respondOutOfDialog(await other.incoming('BYE'), 200);
     await bench.application.result(bye).catch(() => undefined);
     await call.exchange('BYE', 200);
     await bench.application.dialogEvent(dialog, 'destroy');
   });
 
-  it('a CANCEL for nothing is answered 481', async (t) => {
+  it('answers a CANCEL that matches no transaction with 481', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -309,7 +312,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await call.peer.expectResponse(481, 'CANCEL');
   });
 
-  it('requests in a dialog that nobody knows are answered 481, each of them', async (t) => {
+  it('answers every method in an unknown dialog with 481', async (t) => {
     for (const method of ['BYE', 'UPDATE', 'INFO', 'REFER', 'PRACK', 'NOTIFY', 'OPTIONS', 'MESSAGE']) {
       const call = await bench.startCall(t);
       await call.response(call.unknownDialog(method), 481);
@@ -319,7 +322,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     call.ackFailure(invite, await call.response(invite, 481));
   });
 
-  it('a phone subscribes, gets NOTIFY, and the application ends it', async (t) => {
+  it('sends NOTIFY to a subscribed phone until the application ends the subscription', async (t) => {
     const call = await bench.startCall(t);
     const headers: HeaderList = [['Event', 'dialog'], ['Expires', '60'], call.contact];
     const subscribe = call.request('SUBSCRIBE', { headers });
@@ -343,7 +346,7 @@ spec('a dialog that a phone has begun', (it, before) => {
     await bench.application.result(end);
   });
 
-  it('a phone refreshes and ends its subscription', async (t) => {
+  it('lets a phone refresh and end its subscription', async (t) => {
     const call = await bench.startCall(t);
     const headers: HeaderList = [['Event', 'presence'], ['Expires', '60'], call.contact];
     const subscribe = call.request('SUBSCRIBE', { headers });
@@ -369,12 +372,12 @@ spec('a dialog that a phone has begun', (it, before) => {
   });
 });
 
-spec('a dialog that the application has begun', (it, before) => {
+spec('dialog initiated by the application', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t);
   });
 
-  it('a reliable 180 gets its PRACK, then the call is answered (RFC 3262)', async (t) => {
+  it('sends PRACK for a reliable 180 and completes the call (RFC 3262)', async (t) => {
     const { callee, invite, command } = await bench.receiveCall(t);
     callee.answer(invite, 180, {
       headers: [
@@ -392,7 +395,7 @@ spec('a dialog that the application has begun', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('an UPDATE of the callee while it rings is answered with our offer (RFC 3311)', async (t) => {
+  it("answers the callee's UPDATE in the early dialog with the local SDP (RFC 3311)", async (t) => {
     const { callee, invite, command } = await bench.receiveCall(t);
     callee.answer(invite, 183, {
       headers: [
@@ -409,7 +412,7 @@ spec('a dialog that the application has begun', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('re-INVITEs go both ways, one after the other', async (t) => {
+  it('handles consecutive re-INVITEs in both directions', async (t) => {
     const { call, dialog } = await bench.madeCall(t);
     const command = bench.application.begin('modify', { dialog, sdp: sdp(45_000) });
     const theirs = await call.incoming('INVITE');
@@ -423,14 +426,14 @@ spec('a dialog that the application has begun', (it, before) => {
     await bench.application.dialogEvent(dialog, 'destroy');
   });
 
-  it('a request with a CSeq that is too low is refused 500 (RFC 3261 12.2.2)', async (t) => {
+  it('rejects a request whose CSeq is too low with 500 (RFC 3261 12.2.2)', async (t) => {
     const { call } = await bench.madeCall(t);
     await call.exchange('INFO', 200);
     const low = call.repeatNumber('INFO', 3);
     await call.response(low, 500);
   });
 
-  it('a subscription of the application: NOTIFY reaches its handler, terminated ends it', async (t) => {
+  it("delivers each NOTIFY of an application's subscription, including the terminating one", async (t) => {
     const peer = await bench.openPeer(t);
     const command = bench.application.begin('createUAC', {
       uri: peer.uri(),
@@ -452,7 +455,7 @@ spec('a dialog that the application has begun', (it, before) => {
   });
 });
 
-spec('dialogs that end by a timer', { deadlineMs: 20_000 }, (it, before) => {
+spec('dialog timeouts', { deadlineMs: 20_000 }, (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t, {
       engine: { config: { timers: { t1Ms: 50 } } },
@@ -460,7 +463,7 @@ spec('dialogs that end by a timer', { deadlineMs: 20_000 }, (it, before) => {
     });
   });
 
-  it('a 200 without ACK is repeated, and after 64 times T1 the call ends with BYE and ACK timeout', async (t) => {
+  it('retransmits an unacknowledged 200, then sends BYE with "ACK timeout" after 64*T1', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -477,14 +480,14 @@ spec('dialogs that end by a timer', { deadlineMs: 20_000 }, (it, before) => {
     assert.is(invite.method, 'INVITE');
   });
 
-  it('a BYE that nobody answers ends the dialog for the application all the same', async (t) => {
+  it('ends the dialog for the application even if the BYE is not answered', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('destroy', { dialog });
     await call.incoming('BYE');
     await bench.application.result(command, 8_000);
   });
 
-  it('a re-INVITE that nobody answers is a 408 for the application', async (t) => {
+  it('reports 408 to the application for an unanswered re-INVITE', async (t) => {
     const { call, dialog } = await bench.answeredCall(t);
     const command = bench.application.begin('modify', { dialog, sdp: sdp(41_050) });
     await call.incoming('INVITE');
@@ -497,7 +500,7 @@ spec('session timers (RFC 4028)', { deadlineMs: 20_000 }, (it, before) => {
     bench = await SipBench.start(t, { application: { methods: ['invite'] } });
   });
 
-  it('an interval below 90 s is refused with 422 and Min-SE', async (t) => {
+  it('rejects an interval below 90 s with 422 and Min-SE', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite({
       headers: [
@@ -510,7 +513,7 @@ spec('session timers (RFC 4028)', { deadlineMs: 20_000 }, (it, before) => {
     call.ackFailure(invite, refused);
   });
 
-  it('the 200 to a phone that refreshes says so', async (t) => {
+  it('confirms the phone as refresher in the 200', async (t) => {
     const headers: HeaderList = [
       ['Supported', 'timer'],
       ['Session-Expires', '1800;refresher=uac'],
@@ -527,7 +530,7 @@ spec('session timers (RFC 4028)', { deadlineMs: 20_000 }, (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('a refresh of the phone below 90 s is refused with 422, and the call goes on', async (t) => {
+  it('rejects a refresh below 90 s with 422 and keeps the call', async (t) => {
     const { call } = await bench.answeredCall(t);
     const headers: HeaderList = [['Supported', 'timer'], ['Session-Expires', '60'], call.contact];
     await call.exchange('UPDATE', 422, { headers });

@@ -1,4 +1,6 @@
-/** A registrar as users of drachtio-srf write it by hand, on the engine: challenge, binding, calls to the contact. */
+/**
+ * Tests a hand-written drachtio-srf registrar on the engine: challenge, binding, and calls to the registered contact.
+ */
 import { createHash } from 'node:crypto';
 import { RawDialog } from '../support/sip/raw-dialog.js';
 import { RawSipPeer } from '../support/sip/raw-sip-peer.js';
@@ -9,13 +11,13 @@ import { waitFor } from '../support/wait.js';
 
 let bench: SipBench;
 
-spec('registration by an application', (it, before) => {
+spec('registrar implemented by an application', (it, before) => {
   before(async (t) => {
     const listen = ['udp:127.0.0.1:0', 'tcp:127.0.0.1:0'];
     bench = await SipBench.start(t, { name: 'registrar', engine: { listen } });
   });
 
-  it('a phone is challenged, registers with its digest, and is called at its contact', async (t) => {
+  it('challenges a phone, accepts its digest and calls it at its contact', async (t) => {
     const call = await bench.startCall(t, 'registrar');
     const sender = new Registration(call);
     await sender.register('phone1');
@@ -28,14 +30,14 @@ spec('registration by an application', (it, before) => {
     await bench.application.expect('the phone has answered', 'called', { user: 'phone1' });
   });
 
-  it('a wrong password is challenged again', async (t) => {
+  it('challenges again after a wrong password', async (t) => {
     const call = await bench.startCall(t, 'registrar');
     const sender = new Registration(call);
     const again = await sender.send('phone2', 'wrong');
     assert.is(again.status, 401);
   });
 
-  it('a phone behind TCP is called over the connection it registered by', async (t) => {
+  it('calls a TCP phone over the connection on which it registered', async (t) => {
     const peer = await RawSipPeer.open({ protocol: 'tcp' });
     t.defer(() => peer.close());
     const call = RawDialog.calling({ peer, engine: bench.engine.at('tcp'), user: 'registrar' });
@@ -50,7 +52,7 @@ spec('registration by an application', (it, before) => {
   });
 });
 
-/** A phone that registers as RFC 3261 10.2 says, with MD5 (RFC 2617 without qop). */
+/** A phone that registers according to RFC 3261 10.2, with an MD5 digest (RFC 2617 without qop). */
 class Registration {
   readonly #call: RawDialog;
 

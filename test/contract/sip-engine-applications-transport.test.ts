@@ -1,4 +1,4 @@
-/** drachtio-srf 5.0.29, unmodified, with phones that speak TCP or TLS: connections, their reuse and their loss. */
+/** Tests unmodified drachtio-srf 5.0.29 with phones on TCP or TLS: connection setup, reuse and loss. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,10 @@ import { selfSigned } from '../unit/appliance/sip-engine/control/self-signed.js'
 
 let bench: SipBench;
 
-/** An engine that speaks the protocol, with a certificate where it needs one, and believes every phone's. */
+/**
+ * Starts an engine that listens on `protocol`. For TLS it uses a self-signed certificate and does not verify the
+ * phones' certificates.
+ */
 async function start(t: TestContext, protocol: PeerProtocol): Promise<SipBench> {
   const listen = ['udp:127.0.0.1:0', `${protocol}:127.0.0.1:0`];
   const application = { methods: ['invite', 'message'] };
@@ -33,7 +36,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       bench = await start(t, protocol);
     });
 
-    it('a phone calls and hangs up; Via and Contact say the transport', async (t) => {
+    it('completes a call from a phone and names the transport in Contact', async (t) => {
       const { call, dialog } = await bench.answeredCall(t);
       await call.exchange('BYE', 200);
       await bench.application.dialogEvent(dialog, 'destroy');
@@ -41,7 +44,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       assert.match(headerOf(ok, 'Contact'), protocol === 'tls' ? /transport=tls|sips:/i : /transport=tcp/i);
     });
 
-    it('the application hangs up over the connection the call came by', async (t) => {
+    it("sends the application's BYE over the connection on which the call arrived", async (t) => {
       const { call, dialog } = await bench.answeredCall(t);
       const before = call.peer.received[0]!.remotePort;
       const command = bench.application.begin('destroy', { dialog });
@@ -52,7 +55,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       await bench.application.result(command);
     });
 
-    it('the application calls a phone that listens', async (t) => {
+    it('calls a phone that accepts incoming connections', async (t) => {
       const { call, dialog } = await bench.madeCall(t);
       const command = bench.application.begin('modify', { dialog, sdp: sdp(45_100) });
       call.answer(await call.incoming('INVITE'), 200, { body: sdp() });
@@ -61,7 +64,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       await call.exchange('BYE', 200);
     });
 
-    it('a phone that has lost its connection gets the BYE at its Contact', async (t) => {
+    it("sends the BYE to the phone's Contact after the connection is lost", async (t) => {
       const { call, dialog } = await bench.answeredCall(t);
       call.peer.closeConnections();
       const command = bench.application.begin('destroy', { dialog });
@@ -70,14 +73,14 @@ for (const protocol of ['tcp', 'tls'] as const) {
       await bench.application.result(command);
     });
 
-    it('a phone that has come back by another connection hangs up', async (t) => {
+    it('accepts a BYE on a new connection', async (t) => {
       const { call, dialog } = await bench.answeredCall(t);
       call.peer.closeConnections();
       await call.exchange('BYE', 200);
       await bench.application.dialogEvent(dialog, 'destroy');
     });
 
-    it('a response does not come twice, and no retransmission is sent', async (t) => {
+    it('sends the 200 only once', async (t) => {
       const call = await bench.startCall(t);
       const invite = call.invite();
       const { name } = await bench.application.request('INVITE');
@@ -91,7 +94,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       );
     });
 
-    it('two requests in one segment, and one in two, are read as what they are', async (t) => {
+    it('frames two requests in one segment and one request split across segments', async (t) => {
       const call = await bench.startCall(t);
       const body = 'x'.repeat(20_000);
       const message = call.request('MESSAGE', { headers: [['Content-Type', 'text/plain']], body });
@@ -104,7 +107,7 @@ for (const protocol of ['tcp', 'tls'] as const) {
       }
     });
 
-    it('a challenge over this transport is answered over it', async (t) => {
+    it('answers a challenge over the same connection', async (t) => {
       const auth = { username: 'u', password: 'p' };
       const { peer, invite, callee, command } = await bench.receiveCall(t, { auth });
       callee.answer(invite, 401, { headers: [['WWW-Authenticate', 'Digest realm="r", nonce="n"']] });
@@ -117,12 +120,12 @@ for (const protocol of ['tcp', 'tls'] as const) {
   });
 }
 
-spec('a phone that keeps its connection alive', (it, before) => {
+spec('connection keep-alive', (it, before) => {
   before(async (t) => {
     bench = await start(t, 'tcp');
   });
 
-  it('gets CRLF for its CRLF CRLF (RFC 5626 4.4.1)', async (t) => {
+  it('answers CRLF CRLF with CRLF (RFC 5626 4.4.1)', async (t) => {
     const { address, port } = bench.at;
     const socket = connect(port, address);
     t.defer(() => socket.destroy());

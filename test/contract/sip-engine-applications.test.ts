@@ -1,6 +1,6 @@
 /**
- * drachtio-srf 5.0.29, unmodified, answers calls on the engine: what its documentation says of createUAS and of
- * responses, seen from a phone. Other parts: sip-engine-applications-*.test.ts.
+ * Tests incoming calls with unmodified drachtio-srf 5.0.29: the documented behaviour of `createUAS` and of responses,
+ * as a phone sees it. The other features are in sip-engine-applications-*.test.ts.
  */
 import { ApplicationProcess } from '../support/sip/application-process.js';
 import { EngineProcess } from '../support/sip/engine-process.js';
@@ -12,7 +12,7 @@ import { assert, spec } from '../support/spec.js';
 
 let bench: SipBench;
 
-spec('an application that answers calls', (it, before) => {
+spec('incoming calls to an application', (it, before) => {
   before(async (t) => {
     bench = await SipBench.start(t, { application: { methods: ['invite', 'options', 'message'] } });
   });
@@ -36,7 +36,7 @@ spec('an application that answers calls', (it, before) => {
     assert.is(reason, 'normal release');
   });
 
-  it('the caller gets 100 before the application has said anything', async (t) => {
+  it('sends 100 before the application responds', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const trying = await call.response(invite, 100);
@@ -46,7 +46,7 @@ spec('an application that answers calls', (it, before) => {
     call.ackFailure(invite, await call.response(invite, 480));
   });
 
-  it('the application hangs up, and the BYE reaches the caller with its headers', async (t) => {
+  it("sends the application's BYE to the caller with its headers", async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -65,7 +65,7 @@ spec('an application that answers calls', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('180 and 183 with early media come before the 200, all with one To tag', async (t) => {
+  it('uses one To tag for 180, 183 with early media, and 200', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -82,7 +82,7 @@ spec('an application that answers calls', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('a call is rejected with 486, its reason and its headers, and the ACK ends it', async (t) => {
+  it("rejects a call with 486 and the application's reason phrase and headers", async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -98,7 +98,7 @@ spec('an application that answers calls', (it, before) => {
     call.ackFailure(invite, busy);
   });
 
-  it('a second final response of the application is refused and not sent', async (t) => {
+  it('does not send a second final response and reports an error to the application', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -112,12 +112,12 @@ spec('an application that answers calls', (it, before) => {
     );
   });
 
-  it('a method for which no application has a route is answered 405: the others go on being served', async (t) => {
+  it('answers 405 to a method that no application routes', async (t) => {
     const call = await bench.startCall(t);
     await call.exchange('INFO', 405);
   });
 
-  it('the To tag that the application wants is used', async (t) => {
+  it('uses the To tag chosen by the application', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -130,7 +130,7 @@ spec('an application that answers calls', (it, before) => {
     await call.exchange('BYE', 200);
   });
 
-  it('a retransmitted INVITE does not reach the application twice and gets the last response again', async (t) => {
+  it('answers a retransmitted INVITE with the last response and does not deliver it again', async (t) => {
     const call = await bench.startCall(t);
     const invite = call.invite();
     const { name } = await bench.application.request('INVITE');
@@ -148,7 +148,7 @@ spec('an application that answers calls', (it, before) => {
     call.ackFailure(invite, await call.response(invite, 404));
   });
 
-  it('record routes come back in the 200, and requests of the application follow them', async (t) => {
+  it('echoes Record-Route in the 200 and uses it as the route set', async (t) => {
     const call = await bench.startCall(t);
     const proxy = `<sip:${call.peer.address}:${String(call.peer.port)};lr>`;
     const invite = call.invite({ headers: [['Record-Route', proxy]] });
@@ -169,7 +169,7 @@ spec('an application that answers calls', (it, before) => {
     await bench.application.result(command);
   });
 
-  it('OPTIONS and MESSAGE outside of a dialog are answered by the application', async (t) => {
+  it('lets the application answer out-of-dialog OPTIONS and MESSAGE', async (t) => {
     const call = await bench.startCall(t);
     const options = call.request('OPTIONS');
     const first = await bench.application.request('OPTIONS');
@@ -188,8 +188,8 @@ spec('an application that answers calls', (it, before) => {
   });
 });
 
-spec('calls of an independent stack', { deadlineMs: 30_000 }, (it) => {
-  it('fifty calls, none of which fails', async (t) => {
+spec('calls from SIPp', { deadlineMs: 30_000 }, (it) => {
+  it('completes fifty calls without a failure', async (t) => {
     const engine = await EngineProcess.start();
     t.defer(() => engine.stop());
     const uas = await ApplicationProcess.start('uas', engine, { options: { quiet: true } });

@@ -1,4 +1,4 @@
-/** The units, judged by systemd's own tools, which need no running systemd. */
+/** Checks the units with systemd's own tools, which need no running systemd. */
 import { access, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -14,7 +14,7 @@ import { assert, assertRejects, spec, type TestContext } from '../support/spec.j
 const clock = new RealClock();
 const ANALYZE = '/usr/bin/systemd-analyze';
 
-/** Programs that exist here, because systemd looks for them. */
+/** Paths of programs that exist here, because systemd verifies them. */
 const paths = {
   node: process.execPath,
   wardline: projectRoot,
@@ -22,9 +22,9 @@ const paths = {
 };
 
 /**
- * The highest exposure allowed, times ten; an unconfined unit has 96. Below 15 whoever needs nothing special. The
- * others pay for what they are there for: the relay for real-time priority, the filter and the node service for
- * changing the network, keepalived for both and for being root.
+ * The highest allowed exposure score, times ten; an unconfined unit scores 96. Services without special needs stay
+ * below 15. The others score higher because of their purpose: rtpengine for real-time priority, the packet filter and
+ * the node service for changing the network, and keepalived for both and for running as root.
  */
 const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   'redis-own': 15,
@@ -41,7 +41,10 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   keepalived: 25,
 };
 
-/** Writes the units of a node into a folder. @returns their paths by the name of the service */
+/**
+ * Writes a node's units to a temporary directory.
+ * @returns Their paths, keyed by service name.
+ */
 async function writeUnits(
   t: TestContext,
   nodeId: string,
@@ -60,7 +63,7 @@ async function writeUnits(
   return units;
 }
 
-/** What systemd finds wrong with units; it names unknown settings as well, and then ends with 0 all the same. */
+/** Returns the output of `systemd-analyze verify`, which reports unknown settings but still exits with 0. */
 function verify(files: readonly string[]): Promise<string> {
   return run(['sh', '-c', 'exec "$0" "$@" 2>&1', ANALYZE, '--man=no', 'verify', ...files], { clock });
 }
@@ -70,27 +73,27 @@ function expose(file: string, thresholdTenths: number): Promise<string> {
   return run([ANALYZE, 'security', '--no-pager', '--offline=true', threshold, file], { clock });
 }
 
-spec('systemd and the units', { deadlineMs: 30_000 }, (it) => {
+spec('systemd units', { deadlineMs: 30_000 }, (it) => {
   for (const [nodeId, layout] of [
     ['a', 'pair+dr'],
     ['d', 'pair+dr'],
     ['w', 'two-two-one'],
   ] as const) {
-    it(`has nothing to say against those of node ${nodeId}`, async (t) => {
+    it(`pass verification for node ${nodeId}`, async (t) => {
       const units = await writeUnits(t, nodeId, layout);
       assert.is(await verify([...units.values()]), '');
     });
 
-    it(`finds those of node ${nodeId} well confined`, async (t) => {
+    it(`stay within the exposure limits for node ${nodeId}`, async (t) => {
       for (const [name, file] of await writeUnits(t, nodeId, layout)) {
         const max = EXPOSURE_MAX[name];
-        assert.ok(max !== undefined && max <= 25, `no bar is set for ${name}`);
+        assert.ok(max !== undefined && max <= 25, `no exposure limit is set for ${name}`);
         assert.match(await expose(file, max), /Overall exposure level/);
       }
     });
   }
 
-  it('names an unknown setting and refuses an open unit, so that the checks above can fail', async (t) => {
+  it('fail with an unknown setting or no sandbox, which proves that the checks can fail', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-units-'));
     t.defer(() => rm(folder, { recursive: true }));
     await access(ANALYZE).catch(() => t.skip('systemd-analyze is not installed (package systemd)'));

@@ -1,4 +1,4 @@
-/** A softphone that knows nothing of this project, on a LAN outside of the box: what the README says of a phone of your own. */
+/** Tests the README's instructions for using your own phone: a third-party softphone on a LAN outside the lab site. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
@@ -26,14 +26,14 @@ const LAB = join(projectRoot, 'dist/ops/lab/lab-main.js');
 const number = (): string => String(systemRng().integer(0, 99_999));
 const [box, lan] = [`tl${number()}`, `t${number()}`];
 const REGISTRAR = '10.77.0.11';
-/** Of the phone that is tested, and of the one that it talks to. */
+/** Tones of the softphone under test and of the phone that it talks to. */
 const [OURS_HZ, THEIRS_HZ] = [1000, 1800];
 const [OURS, THEIRS] = ['10.77.0.130', '10.77.0.131'];
 const WAV_HEAD_BYTES = 44;
-/** Where a WAV file says how many channels it has, and its samples a second. */
+/** Offsets of the channel count and the sample rate in a WAV header. */
 const [CHANNELS_AT, RATE_AT] = [22, 24];
 
-/** Baresip plays only what has the rate and the channels of the codec. */
+/** Baresip plays only files with the codec's sample rate and channel count. */
 function toneWav(hz: number, rate: number, channels: number): Buffer {
   const seconds = 60;
   const samples = Int16Array.from({ length: rate * seconds * channels }, (_, n) =>
@@ -47,18 +47,21 @@ function toneWav(hz: number, rate: number, channels: number): Buffer {
   return wav;
 }
 
-/** Baresip as Debian has it. */
+/** Runs Debian's build of Baresip. */
 class Softphone {
   readonly #folder: string;
   readonly program: RunningProgram;
 
-  /** @param transport as a parameter of the URI @param more parameters of the account */
+  /**
+   * @param transport A URI parameter such as `;transport=tls`, or an empty string.
+   * @param more Additional account parameters.
+   */
   constructor(t: TestContext, extension: string, transport: string, codec: string, more = '') {
     this.#folder = makeFolder(t);
     const file = (name: string, lines: readonly string[]): void => {
       writeFileSync(join(this.#folder, name), `${lines.join('\n')}\n`);
     };
-    // `opus/48000/2`; PCMU and PCMA go without.
+    // The codec has the form `opus/48000/2`. PCMU and PCMA have no rate or channel count.
     const [, rate = WAV_RATE, channels = 1] = codec.split('/').map(Number);
     writeFileSync(join(this.#folder, 'tone.wav'), toneWav(OURS_HZ, rate, channels));
     const modules = ['g711', 'g722', 'opus', 'srtp', 'aufile', 'aubridge', 'sndfile'].map(
@@ -81,18 +84,18 @@ class Softphone {
     file('accounts', [`${account};answermode=auto;regint=60;audio_codecs=${codec}${more}`]);
     for (const name of ['contacts', 'uuid']) file(name, ['']);
     const words = ['netns', 'exec', lan, 'baresip', '-f', this.#folder];
-    // It ends when what it has said last is answered.
+    // On SIGTERM, Baresip exits once its last request has been answered.
     this.program = new RunningProgram('ip', words).endWith(t, 'SIGTERM');
   }
 
-  async order(command: string, params = ''): Promise<void> {
+  async sendCommand(command: string, params = ''): Promise<void> {
     const json = JSON.stringify({ command, params });
     const netstring = `${String(Buffer.byteLength(json))}:${json},`;
     const send = `printf '%s' '${netstring}' | socat -t 1 - TCP:127.0.0.1:4444`;
     await run(['ip', 'netns', 'exec', lan, 'sh', '-c', send], { clock });
   }
 
-  /** Multiples of 50 Hz in what it has heard in all its calls, by frames of 20 ms. */
+  /** Counts the received 20 ms frames of all calls by tone frequency, in steps of 50 Hz. */
   heard(): ReadonlyMap<number, number> {
     const frames = new Map<number, number>();
     for (const name of readdirSync(this.#folder).filter((one) => one.endsWith('-dec.wav'))) {
@@ -111,7 +114,7 @@ class Softphone {
   }
 }
 
-spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }, (it, before) => {
+spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it, before) => {
   let farm: UaFarm;
   let calls = 0;
 
@@ -128,7 +131,9 @@ spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }
     assert.is(await farm.register('8008'), 200);
   });
 
-  /** The colleague dials, the softphone answers by itself, both are heard. */
+  /**
+   * Calls the softphone from a colleague's phone, lets it answer automatically and checks the audio in both directions.
+   */
   async function isHeard(phone: Softphone, dialled: string): Promise<void> {
     const heardBefore = phone.heard().get(THEIRS_HZ) ?? 0;
     const call = await farm.call('8008', dialled);
@@ -136,7 +141,7 @@ spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }
     const report = async (): Promise<CallReport | undefined> =>
       (await farm.calls('8008')).find(({ id }) => id === call);
     await waitFor(
-      `who dials ${dialled} hears the softphone`,
+      `the caller of ${dialled} hears the softphone`,
       async () => {
         const { audio, status } = (await report()) ?? {};
         const isRight = audio?.heard.some(({ hz }) => Math.abs(hz - OURS_HZ) <= STEP_HZ);
@@ -144,31 +149,31 @@ spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }
       },
       { deadlineMs: 15_000 },
     );
-    await waitFor('a second of tone has gone to it', async () => {
+    await waitFor('one second of tone has been sent to the softphone', async () => {
       const { audio } = (await report()) ?? {};
       return (audio?.sent ?? 0) >= 50 || notYet(audio);
     });
-    // Who was called hangs up: his BYE goes to our Contact.
-    await phone.order('hangup');
-    await waitFor(`${dialled} is over`, async () => (await report())?.progress === 'over');
+    // The callee hangs up, so that its BYE must be routed to Wardline's Contact.
+    await phone.sendCommand('hangup');
+    await waitFor(`the call to ${dialled} has ended`, async () => (await report())?.progress === 'over');
     await waitFor(
-      `the softphone has heard who dialled ${dialled}`,
+      `the softphone has heard the caller of ${dialled}`,
       () => (phone.heard().get(THEIRS_HZ) ?? 0) >= heardBefore + 25 || notYet([...phone.heard()]),
       { deadlineMs: 5000 },
     );
   }
 
-  it('registers, logs in, and is called by a colleague', async (t) => {
+  it('registers, logs in and takes a call from a colleague', async (t) => {
     const phone = new Softphone(t, '8007', '', 'PCMU');
     await phone.program.shows(/200 OK/);
-    await phone.order('dial', `*11*1007*${examplePin('1007')}#`);
+    await phone.sendCommand('dial', `*11*1007*${examplePin('1007')}#`);
     await phone.program.shows(/Call established/);
-    await phone.order('hangup');
+    await phone.sendCommand('hangup');
     await phone.program.shows(/terminate call/);
     await isHeard(phone, '8007');
   });
 
-  it('finds colleagues, also for emergencies, and the outside line when nobody calls the box', async () => {
+  it('reaches a colleague, the external line and an emergency seat when the lab generates no calls', async () => {
     for (const [dialled, leastHz, mostHz] of [
       ['8001', 1100, 1100],
       ['01088880000', 900, 900],
@@ -177,10 +182,10 @@ spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }
       const call = await farm.call('8008', dialled);
       calls += 1;
       await waitFor(
-        `somebody answers ${dialled}`,
+        `the call to ${dialled} is answered`,
         async () => {
           const audio = (await farm.calls('8008')).find(({ id }) => id === call)?.audio;
-          // A voice has many tones; a phone keeps to its own.
+          // A spoken prompt changes frequency, whereas a phone sends a steady tone.
           const isRight = audio?.heard.some(
             ({ hz }, index, all) => hz >= leastHz && hz <= mostHz && all[index + 1]?.hz === hz,
           );
@@ -188,32 +193,32 @@ spec('a softphone on a LAN that the box is attached to', { deadlineMs: 120_000 }
         },
         { deadlineMs: 15_000 },
       );
-      await farm.order({ do: 'hangUp', call });
+      await farm.command({ do: 'hangUp', call });
     }
   });
 
-  it('speaks TLS and encrypts its media', async (t) => {
+  it('works with TLS and SRTP', async (t) => {
     const phone = new Softphone(t, '8012', ';transport=tls', 'PCMA', ';mediaenc=srtp-mand');
     await phone.program.shows(/200 OK/);
     await isHeard(phone, '8012');
     assert.match(phone.program.output, /SRTP is Enabled/);
   });
 
-  it('speaks TCP and G.722', async (t) => {
+  it('works with TCP and G.722', async (t) => {
     const phone = new Softphone(t, '8006', ';transport=tcp', 'G722/16000/1');
     await phone.program.shows(/200 OK/);
     await isHeard(phone, '8006');
     assert.match(phone.program.output, /audio encoder: G722/);
   });
 
-  it('speaks Opus, which is translated for its colleague', async (t) => {
+  it('works with Opus, which is transcoded for the other party', async (t) => {
     const phone = new Softphone(t, '8005', '', 'opus/48000/2');
     await phone.program.shows(/200 OK/);
     await isHeard(phone, '8005');
     assert.match(phone.program.output, /audio encoder: opus/);
   });
 
-  it('leaves one closed record of every call', async () => {
+  it('leaves one closed CDR for every call', async () => {
     const client = getSpace(planBox(box, parseSite(exampleSite())), 'his').namespace;
     const query = (sql: string): Promise<Rows> =>
       queryStore((words) => run(inNamespace(client, words), { clock }), sql, 'a');

@@ -23,14 +23,17 @@ const network = new BoxNetwork({
   say: (sentence) => said.push(sentence),
 });
 
-/** One ping that must be answered within a second. @returns the round trip in ms */
+/**
+ * Sends one ping, which must be answered within a second.
+ * @returns The round-trip time in milliseconds.
+ */
 async function ping(from: string, address: string): Promise<number> {
   const command = inNamespace(getSpace(plan, from).namespace, ['ping', '-n', '-c', '1', '-W', '1', address]);
   const output = await run(command, { clock });
   return Number(/time=([\d.]+)/.exec(output)?.[1]);
 }
 
-spec('the network of a box', { deadlineMs: 60_000 }, (it, before) => {
+spec('lab site network', { deadlineMs: 60_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => releaseBox(boxId, clock));
     t.defer(() => network.close());
@@ -38,16 +41,16 @@ spec('the network of a box', { deadlineMs: 60_000 }, (it, before) => {
     await network.open();
   });
 
-  it('nodes and clients of the site reach each other', async () => {
+  it('connects the nodes and clients of the primary site', async () => {
     assert.ok((await ping('phones', '10.77.0.1')) >= 0);
     assert.ok((await ping('a', '10.77.0.2')) >= 0);
   });
 
-  it('the DR site is a WAN round trip away', async () => {
+  it('adds WAN latency on the way to the DR site', async () => {
     assert.ok((await ping('a', '10.78.0.1')) >= 30);
   });
 
-  it('a cut stops what it names, and healing lets it pass again', async () => {
+  it('blocks only the specified paths during a cut and restores them afterwards', async () => {
     await network.cut([
       { from: 'a', to: 'b' },
       { from: 'a', to: 'd' },
@@ -60,7 +63,7 @@ spec('the network of a box', { deadlineMs: 60_000 }, (it, before) => {
     assert.ok((await ping('a', '10.78.0.1')) >= 30);
   });
 
-  it('closing leaves no namespace, and closing twice is no error', async () => {
+  it('removes all namespaces on close and can be closed twice', async () => {
     await network.close();
     await network.close();
     assert.not.match(await run(['ip', 'netns', 'list'], { clock }), new RegExp(`wl-${boxId}-`));

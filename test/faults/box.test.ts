@@ -1,7 +1,7 @@
-/** A box from start to stop: everything comes up, a node dies and comes back, nothing is left. */
+/** Tests the life cycle of a lab site: start-up, a node failure and recovery, and a clean shutdown. */
 import {
-  askBySip,
-  askRedis,
+  sendSipRequest,
+  runRedisCommand,
   findHolders,
   isStoreReady,
   makeTestBox,
@@ -15,7 +15,7 @@ import { notYet, waitFor } from '../support/wait.js';
 const { box, said } = makeTestBox();
 const { boxId } = box.plan;
 const traces = new BoxTraces(boxId);
-/** Of one node: its namespace has its name. */
+/** Traces of node a only, whose namespace contains its ID. */
 const tracesOfA = new BoxTraces(boxId, 'a');
 
 async function waitForServices(nodeId: string): Promise<void> {
@@ -40,58 +40,59 @@ async function pingServiceAddresses(): Promise<void> {
   }
 }
 
-spec('a site in a box', { deadlineMs: 90_000 }, (it, before) => {
+spec('lab site', { deadlineMs: 90_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
   });
 
-  it('every service of every node comes up, and nothing has crashed on the way', async () => {
+  it('starts every service on every node without a crash', async () => {
     for (const id of ['a', 'b', 'd']) await waitForServices(id);
     assert.equal(said, []);
   });
 
-  it('each service address is at its home and answers', async () => {
+  it('brings up each service address on its home node', async () => {
     assert.equal(await findHolders(box), ['a', 'b']);
     await pingServiceAddresses();
   });
 
-  it('call control of each node answers the carrier on its address, and knows which numbers it has', async () => {
+  it("answers the carrier's OPTIONS on each service address and rejects an unknown number with 404", async () => {
     for (const address of Object.values(SERVICE_ADDRESSES)) {
       for (const protocol of ['udp', 'tcp'] as const) {
-        const ask = (method: string): Promise<string> => askBySip(box, 'trunk', method, protocol, address);
-        assert.is(await ask('OPTIONS'), 'SIP/2.0 200 OK', `over ${protocol} to ${address}`);
-        assert.is(await ask('INVITE'), 'SIP/2.0 404 Not Found', `over ${protocol} to ${address}`);
+        const send = (method: string): Promise<string> =>
+          sendSipRequest(box, 'trunk', method, protocol, address);
+        assert.is(await send('OPTIONS'), 'SIP/2.0 200 OK', `over ${protocol} to ${address}`);
+        assert.is(await send('INVITE'), 'SIP/2.0 404 Not Found', `over ${protocol} to ${address}`);
       }
     }
   });
 
-  it('a phone that nobody knows is asked for its password', async () => {
+  it('challenges an unknown phone with 401', async () => {
     for (const method of ['REGISTER', 'INVITE']) {
-      const status = await askBySip(box, 'phones', method, 'udp', SERVICE_ADDRESSES.b);
+      const status = await sendSipRequest(box, 'phones', method, 'udp', SERVICE_ADDRESSES.b);
       assert.is(status, 'SIP/2.0 401 Unauthorized', method);
     }
   });
 
-  it('the three stores form one cluster across the WAN', async () => {
+  it('forms one store cluster from the three nodes across the WAN', async () => {
     for (const id of Object.keys(NODE_ADDRESSES)) await waitForStore(id);
     const leaders = await Promise.all(Object.keys(NODE_ADDRESSES).map((id) => box.inspect(id)));
     assert.is(new Set(leaders.map(({ raft }) => raft?.leaderId)).size, 1);
   });
 
-  it("a fact written at one node is in the partner's replica", async () => {
-    await waitFor('the replica of b follows', async () => {
-      const info = await askRedis(box, 'b', 6380, 'info', 'replication');
+  it('replicates a live-state write to the partner', async () => {
+    await waitFor('the replica on b is connected', async () => {
+      const info = await runRedisCommand(box, 'b', 6380, 'info', 'replication');
       return info.includes('master_link_status:up') || notYet(info);
     });
-    await askRedis(box, 'a', 6379, 'set', 'fact', 'told');
-    await waitFor('b knows the fact', async () => {
-      const value = await askRedis(box, 'b', 6380, 'get', 'fact');
+    await runRedisCommand(box, 'a', 6379, 'set', 'fact', 'told');
+    await waitFor('the replica on b has the value', async () => {
+      const value = await runRedisCommand(box, 'b', 6380, 'get', 'fact');
       return value.trim() === 'told' || notYet(value);
     });
   });
 
-  it('a crashed service is restarted in place and named in one sentence', async () => {
+  it('restarts a crashed service in place and reports it in one line', async () => {
     await box.killService('a', 'rtpengine');
     await waitFor('rtpengine has been restarted', async () => {
       const { services } = await box.status('a');
@@ -103,9 +104,9 @@ spec('a site in a box', { deadlineMs: 90_000 }, (it, before) => {
     said.length = 0;
   });
 
-  it('a node that dies leaves no process, and its partner answers on both addresses', async () => {
+  it('leaves no process of a killed node and answers on both addresses from its partner', async () => {
     await tracesOfA.remember();
-    assert.ok((await tracesOfA.find()).length > 5, 'its daemons are seen');
+    assert.ok((await tracesOfA.find()).length > 5, "the node's daemons are visible before the kill");
     await box.kill('a');
     await waitFor('b has both addresses', async () => {
       const seen = await findHolders(box);
@@ -113,18 +114,18 @@ spec('a site in a box', { deadlineMs: 90_000 }, (it, before) => {
     });
     await pingServiceAddresses();
     for (const address of Object.values(SERVICE_ADDRESSES))
-      assert.match(await askBySip(box, 'trunk', 'OPTIONS', 'udp', address), /^SIP\/2\.0 200 /);
+      assert.match(await sendSipRequest(box, 'trunk', 'OPTIONS', 'udp', address), /^SIP\/2\.0 200 /);
     assert.equal(await tracesOfA.find(), []);
   });
 
-  it('it comes back by itself after power-on, with its store, and its address is moved back to it', async () => {
+  it('recovers a node and its store after power-on and fails its address back', async () => {
     await box.powerOn('a');
     await waitForServices('a');
     await waitForStore('a');
     assert.equal(await findHolders(box), ['a', 'b']);
   });
 
-  it('nothing unexpected was said, and stopping leaves nothing', async () => {
+  it('reports no warnings and leaves nothing behind when stopped', async () => {
     assert.equal(said, []);
     await traces.remember();
     await box.stop();

@@ -1,6 +1,7 @@
 /**
- * The panel in the worst night (continuity rules 20 and 26): one host name leads to all nodes, and whichever is left lets
- * people in by both factors, shows what is, does what needs no quorum, and says what it cannot save and why.
+ * Tests the panel during node failures (continuity rules 20 and 26). One host name resolves to all nodes. Any surviving
+ * node accepts two-factor logins, shows the current state, performs operations that need no quorum, and explains why
+ * other changes cannot be saved.
  */
 import { CallLab } from '../support/box/call-lab.js';
 import { isEverythingInSync, isStoreReady, makeTestBox, NODE_ADDRESSES } from '../support/box/test-box.js';
@@ -11,14 +12,14 @@ import { waitFor } from '../support/wait.js';
 
 const HOST = 'wardline.hospital.example';
 const PANEL = `https://${HOST}:8443/`;
-/** As a hospital's name server gives them. */
+/** The node addresses, in the order in which the hospital's DNS server returns them. */
 const ADDRESSES = ['10.77.0.11', '10.77.0.12', '10.78.0.11'];
 const EMERGENCY = '01065129120';
 const UNSAVED = '现在无法保存任何更改';
-/** What a node that dies leaves in the console. */
+/** Console errors that are expected when a node fails. */
 const LOST = /net::ERR_|Failed to load resource/;
 
-spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
+spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
   const { box } = makeTestBox({ isAllDay: true });
   let lab: CallLab;
   let resolver = '';
@@ -28,7 +29,7 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
-    await waitFor('everything is in step', () => isEverythingInSync(box), { deadlineMs: 30_000 });
+    await waitFor('all nodes are in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
     lab = await CallLab.open(box);
     t.defer(() => lab.close());
     resolver = await startNameServer(t, box, HOST, ADDRESSES);
@@ -41,19 +42,19 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await other.page.fill('#password', PASSWORD);
     await other.page.click('button[type=submit]');
     await other.page.locator('#code').waitFor();
-    await other.giveCode(key);
+    await other.submitTotpCode(key);
     await other.page.locator('.served').waitFor();
   };
 
-  it('is found by its host name, and takes the code that any node has printed', async () => {
+  it('is reachable by host name and accepts the one-time code printed by any node', async () => {
     await browser.page.goto(PANEL);
-    key = await browser.makeFirst(await readFirstCode(box, 'b'));
+    key = await browser.createFirstAccount(await readFirstCode(box, 'b'));
     await browser.page.locator('.queue').first().waitFor();
     assert.match(await browser.page.locator('.served').innerText(), /节点 A/);
     assert.equal(browser.errors, []);
   });
 
-  it('of a node without a quorum keeps who is logged in, and shows calls, seats and what is wrong', async () => {
+  it('keeps sessions and shows calls, seats and alarms without a quorum', async () => {
     const { page } = browser;
     const phone = await lab.plugIn('8001');
     await lab.logIn(phone, '1001');
@@ -63,24 +64,24 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('灾备站点（节点 D）没有应答').waitFor();
     const call = await lab.trunk.call('carrier', EMERGENCY);
     await page.locator('.emergency-waits').waitFor();
-    await browser.shoot('no-quorum');
-    await lab.trunk.order({ do: 'hangUp', call });
+    await browser.screenshot('no-quorum');
+    await lab.trunk.command({ do: 'hangUp', call });
     await lab.endCallbacks();
     await page.locator('.emergency-waits').waitFor({ state: 'detached' });
     assert.equal(await browser.findViolations(), []);
   });
 
-  it('of a node without a quorum does what needs none, and says of the rest that it is not saved', async () => {
+  it('accepts operations that need no quorum and reports that other changes cannot be saved', async () => {
     const { page } = browser;
     await browser.goTo('people');
     await page.getByRole('button', { name: '修改 吴昊' }).click();
     await page.getByLabel('管理页账号').fill('li.na');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByRole('dialog').getByText('多数节点没有应答，现在无法保存', { exact: false }).waitFor();
-    await browser.shoot('no-quorum-unsaved');
+    await browser.screenshot('no-quorum-unsaved');
     assert.equal(await browser.findViolations(), []);
     await page.keyboard.press('Escape');
-    // As the own copy of the store has it.
+    // The routing versions are read from the local replica of the store.
     await browser.goTo('routing');
     await page.locator('tr', { hasText: '生效中' }).waitFor();
     await browser.goTo('approvals');
@@ -91,7 +92,7 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('启用灾备站点').waitFor();
   });
 
-  it('of a node without a quorum lets people in by password and second factor', async () => {
+  it('accepts a login with password and TOTP code without a quorum', async () => {
     const { page } = browser;
     await page.getByLabel('退出登录').click();
     await page.locator('#name').waitFor();
@@ -99,10 +100,10 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     assert.match(await page.locator('.served').innerText(), /节点 A/);
   });
 
-  it('goes on by itself at the DR site when the house is dark, and says so', async () => {
+  it('fails over to the DR site without a reload when the primary site is down, and shows a notice', async () => {
     const { page } = browser;
     await box.powerOn('d');
-    await waitFor('the store has a majority', () => isStoreReady(box, NODE_ADDRESSES['d'] ?? ''), {
+    await waitFor('the store has a quorum', () => isStoreReady(box, NODE_ADDRESSES['d'] ?? ''), {
       deadlineMs: 30_000,
     });
     await page.locator('.strip', { hasText: UNSAVED }).waitFor({ state: 'detached' });
@@ -112,28 +113,28 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     });
     await box.kill('a');
     await page.locator('.strip-bad').waitFor();
-    await browser.shoot('house-dark-lost');
+    await browser.screenshot('house-dark-lost');
     await page.locator('.strip', { hasText: '灾备站点（节点 D）提供' }).waitFor();
     await page.getByText('院内节点全部没有应答', { exact: false }).waitFor();
-    await browser.shoot('house-dark');
+    await browser.screenshot('house-dark');
     const mark = await page.evaluate(() => (globalThis as unknown as { mark?: number }).mark);
-    assert.is(mark, 7, 'the page was not loaded again');
+    assert.is(mark, 7, 'the page was not reloaded');
     const errors = browser.errors.splice(0).filter((error) => !LOST.test(error));
     assert.equal([errors, await browser.findViolations()], [[], []]);
   });
 
-  it('is reached at the DR site by a browser that is opened then, and lets people in by both factors', async (t) => {
+  it('serves a newly opened browser from the DR site and accepts a two-factor login', async (t) => {
     const fresh = await PanelBrowser.open(box, { resolver });
     t.defer(() => fresh.close());
     await fresh.page.goto(PANEL);
     await fresh.page.locator('#name').waitFor();
-    await fresh.shoot('house-dark-login');
+    await fresh.screenshot('house-dark-login');
     await logIn(fresh);
     assert.match(await fresh.page.locator('.served').innerText(), /节点 D/);
     await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 没有应答` }).waitFor();
     await fresh.goTo('approvals');
     await fresh.page.getByText('启用灾备站点').waitFor();
-    await fresh.shoot('house-dark-approvals');
+    await fresh.screenshot('house-dark-approvals');
     assert.equal(fresh.errors, []);
   });
 });

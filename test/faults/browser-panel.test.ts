@@ -1,4 +1,4 @@
-/** The panel as people use it: a real browser at a desk, real nodes, a real call. */
+/** End-to-end tests of the panel with a real browser, real nodes and real calls. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -10,7 +10,7 @@ import {
   makeTestBox,
   SERVICE_ADDRESSES,
 } from '../support/box/test-box.js';
-import { findCut } from '../support/browser/find-cut.js';
+import { findClipped } from '../support/browser/find-clipped.js';
 import { PanelBrowser, PASSWORD, readFirstCode } from '../support/browser/panel-browser.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
@@ -18,7 +18,7 @@ import { writePcmWav } from '../support/pcm-wav.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const URL_A = `https://${SERVICE_ADDRESSES.a}:8443/`;
-/** A laptop at a desk, a screen on the wall, and the one that the other tests have. */
+/** Viewport sizes: a laptop, a wall screen, and last the default size of the other tests. */
 const WINDOWS = [
   [1280, 720],
   [3840, 2160],
@@ -37,19 +37,19 @@ const ROUTES = [
   'settings',
   'wall',
 ];
-/** Of a page, whatever the hospital has written into it. */
+/** Selects the page's own UI text, as opposed to data that the hospital has entered. */
 const OWN_TEXTS = ['h1', 'h2', 'h3', 'th', 'label', 'button', 'dt', '.hint', '[role=tab]', '[role=alert]']
   .map((one) => `:is(main, [role=main]) ${one}`)
   .join(', ');
-/** What the page says when its node is gone is said by the browser, too. */
+/** Console errors that are expected when the serving node fails. */
 const LOST = /net::ERR_|Failed to load resource/;
 const LIVE_MS_MAX = 1000;
-/** As it is compressed for a desk behind a slow line. */
+/** Limit for the gzipped scripts of the first page, chosen for a desk on a slow link. */
 const FIRST_SCRIPT_BYTES_MAX = 700_000;
-/** No phone and no carrier of the box has it. */
+/** A tone that no phone or carrier of the lab site uses. */
 const PROMPT_HZ = 2500;
 
-/** As a studio sends it: 44.1 kHz, two channels. */
+/** Returns a sine tone as a WAV file in studio format: 44.1 kHz, stereo. */
 function studioTone(hz: number, seconds: number): Buffer {
   const rate = 44_100;
   const samples = Int16Array.from({ length: rate * seconds * 2 }, (_, at) =>
@@ -63,7 +63,7 @@ function studioTone(hz: number, seconds: number): Buffer {
   return wav;
 }
 
-spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
+spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
   const { box } = makeTestBox({ isAllDay: true });
   let lab: CallLab;
   let browser: PanelBrowser;
@@ -72,22 +72,22 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
-    await waitFor('everything is in step', () => isEverythingInSync(box), { deadlineMs: 30_000 });
+    await waitFor('all nodes are in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
     lab = await CallLab.open(box);
     t.defer(() => lab.close());
     browser = await PanelBrowser.open(box);
     t.defer(() => browser.close());
   });
 
-  it('lets the first person in by the one-time code, a password and an authenticator', async () => {
+  it('creates the first account with the one-time code, a password and an authenticator', async () => {
     const { page } = browser;
     await page.goto(URL_A);
     await page.locator('#code').waitFor();
-    await browser.shoot('first');
+    await browser.screenshot('first');
     const violations = [await browser.findViolations()];
-    key = await browser.beginFirst(await readFirstCode(box, 'a'));
+    key = await browser.beginFirstAccount(await readFirstCode(box, 'a'));
     violations.push(await browser.findViolations());
-    await browser.giveCode(key);
+    await browser.submitTotpCode(key);
     await page.locator('.queue').first().waitFor();
     assert.is(await page.locator('h1').first().innerText(), '站点总览');
     assert.match(await page.locator('.served').innerText(), /节点 A/);
@@ -95,7 +95,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(violations, [[], []]);
   });
 
-  it('has at most 700 kB of script before its first page is there', async () => {
+  it('loads at most 700 kB of script for the first page', async () => {
     const folder = join(projectRoot, 'artefacts/panel');
     const html = await readFile(join(folder, 'index.html'), 'utf8');
     const scripts = [...html.matchAll(/"\/(assets\/[^"]+\.js)"/g)].map(([, path = '']) => path);
@@ -104,10 +104,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.ok(bytes > 0 && bytes <= FIRST_SCRIPT_BYTES_MAX, `${String(bytes)} bytes`);
   });
 
-  it('offers the login of the hospital to whoever comes after somebody has logged out', async () => {
+  it("offers the hospital's single sign-on after a logout", async () => {
     const { page } = browser;
     const signInPage = { zh: '医院统一登录', en: 'Hospital login' };
-    // The box has no such page: the answer is given one on its way.
+    // The lab site has no identity provider, so the response is mocked to include one.
     await page.route('**/api/session', (route) =>
       route.request().method() === 'GET'
         ? route.fulfill({ json: { state: 'none', isFirst: false, node: 'a', signInPage } })
@@ -119,18 +119,18 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(browser.errors, []);
   });
 
-  it('refuses a wrong password', async () => {
+  it('rejects a wrong password', async () => {
     const { page } = browser;
     await page.fill('#name', 'li.na');
     await page.fill('#password', 'not the password');
     await page.click('button[type=submit]');
     await page.getByText('用户名或密码不正确').waitFor();
-    // The one that was refused is told by the browser as well.
+    // The browser also logs the 401 response to the console.
     const errors = browser.errors.splice(0).filter((error) => !/401/.test(error));
     assert.equal([errors, await browser.findViolations()], [[], []]);
   });
 
-  it('needs no mouse: somebody logs in with both factors, and opens a page, by the keyboard alone', async () => {
+  it('supports two-factor login and navigation with the keyboard alone', async () => {
     const { page } = browser;
     const { keyboard } = page;
     await page.reload();
@@ -151,7 +151,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal([browser.errors, violations], [[], []]);
   });
 
-  it('shows a call that arrives within a second, and an emergency before anything else', async () => {
+  it('shows an incoming call within a second and highlights a waiting emergency', async () => {
     const { page } = browser;
     const phone = await lab.plugIn('8005');
     await lab.logIn(phone, '1005');
@@ -168,7 +168,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const sinceMs = clock.monotonicMs();
     const reception = page.locator('.queue', { hasText: '总机' }).locator('.queue-waiting');
     await waitFor(
-      'the page shows it',
+      'the page shows the waiting call',
       async () => (await reception.innerText()) === '1' || notYet('not there'),
       {
         deadlineMs: 5000,
@@ -179,18 +179,18 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.ok(lagMs < LIVE_MS_MAX, `shown ${lagMs.toFixed(0)} ms after the seat rang`);
     const emergency = await lab.trunk.call('carrier', '01065129120');
     await page.locator('.emergency-waits').waitFor({ timeout: 5000 });
-    await browser.shoot('emergency');
-    // The stream brings the same in pieces.
-    await browser.ask('/api/live');
+    await browser.screenshot('emergency');
+    // The page receives this data through the event stream. Fetch it once so that it is checked against the API schema.
+    await browser.fetch('/api/live');
     await browser.goTo('settings');
     await page.locator('.site-light-emergency', { hasText: /急救来电等待 1 个，最久 0:\d\d/ }).waitFor();
     await browser.goTo('overview');
-    for (const call of [id, emergency]) await lab.trunk.order({ do: 'hangUp', call });
+    for (const call of [id, emergency]) await lab.trunk.command({ do: 'hangUp', call });
     await lab.endCallbacks();
     await page.locator('.emergency-waits').waitFor({ state: 'detached', timeout: 5000 });
   });
 
-  it('finds a call that was, tells its steps in words, and saves what was found for a spreadsheet', async () => {
+  it('finds a past call, describes its steps in plain language, and exports the results as CSV', async () => {
     const { page } = browser;
     await browser.goTo('calls');
     await page.getByRole('tab', { name: '通话记录' }).click();
@@ -198,7 +198,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await records.getByLabel('号码').fill('65129120');
     const emergency = records.getByRole('row', { name: /01065129120.*来电者放弃/ });
     const other = records.getByText('01065129000');
-    await waitFor('its record is found, and no other', async () => {
+    await waitFor('only the matching CDR is listed', async () => {
       await records.getByRole('button', { name: /查\s*询/ }).click();
       return (
         ((await emergency.count()) === 1 && (await other.count()) === 0) || notYet(await records.innerText())
@@ -207,10 +207,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await emergency.getByRole('button').click();
     const steps = page.getByRole('dialog', { name: '通话经过' });
     await steps.getByText('进入队列').waitFor();
-    const told = await steps.innerText();
-    assert.match(told, /急诊[^]*结束[^]*来电者放弃/);
-    assert.not.match(told, /department|priority|abandoned/);
-    await browser.shoot('call-steps');
+    const text = await steps.innerText();
+    assert.match(text, /急诊[^]*结束[^]*来电者放弃/);
+    assert.not.match(text, /department|priority|abandoned/);
+    await browser.screenshot('call-steps');
     assert.equal(await browser.findViolations(), []);
     await page.keyboard.press('Escape');
     const saving = page.waitForEvent('download');
@@ -222,16 +222,16 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(browser.errors, []);
   });
 
-  it('has a picture for every page, no error in the console, and nothing that keeps people out', async () => {
+  it('renders every page without console errors or accessibility violations, and takes a screenshot of each', async () => {
     for (const route of ROUTES) {
       await browser.goTo(route);
-      await browser.shoot(route);
+      await browser.screenshot(route);
       assert.equal(await browser.findViolations(), [], route);
       assert.equal(browser.errors, [], route);
     }
   });
 
-  it('has a prompt replaced by a recording, which the next caller of the other node hears, and takes no noise for one', async () => {
+  it('replaces a prompt with a recording that callers on the other node hear, and rejects a file that is not audio', async () => {
     const { page } = browser;
     await browser.goTo('prompts');
     const greeting = page.locator('tr', { hasText: 'greeting' });
@@ -242,9 +242,9 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await greeting.getByText('系统自带').waitFor();
     await give('greeting.wav', studioTone(PROMPT_HZ, 6));
     await greeting.getByText('本院录音').waitFor();
-    await browser.shoot('prompts-recording');
+    await browser.screenshot('prompts-recording');
     await lab.openCarrier({ agent: 'carrier-b', address: '10.77.0.20', port: 5070 }, 'b');
-    await waitFor('a caller of node B hears it', async () => {
+    await waitFor('a caller on node B hears the recording', async () => {
       const call = await lab.trunk.call('carrier-b', '01065129000');
       try {
         await lab.hears(lab.trunk, 'carrier-b', call, PROMPT_HZ);
@@ -252,7 +252,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
       } catch (error) {
         return notYet(error);
       } finally {
-        await lab.trunk.order({ do: 'hangUp', call });
+        await lab.trunk.command({ do: 'hangUp', call });
       }
     });
     await greeting.getByRole('button', { name: '恢复自带' }).click();
@@ -261,7 +261,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(browser.errors, []);
   });
 
-  it('is the seat of a call-taker, too: who is entered there logs in, is rung, and says what came of the call', async () => {
+  it('lets an agent with a linked account log in at a seat, see an incoming call and enter symptoms', async () => {
     const { page } = browser;
     await browser.goTo('people');
     await page.getByRole('button', { name: '修改 吴昊' }).click();
@@ -269,10 +269,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByLabel('新密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByText('已保存', { exact: false }).waitFor();
-    // The node that asks for his password looks once a second whether something has changed.
-    await waitFor('node B knows him', async () => {
-      const { callTakers } = await lab.ask<{ callTakers: readonly { account?: string }[] }>('b', 'directory');
-      return callTakers.some(({ account }) => account === 'li.na');
+    // The node that verifies the agent's PIN polls for configuration changes once a second.
+    await waitFor("node B has the agent's linked account", async () => {
+      const { agents } = await lab.request<{ agents: readonly { account?: string }[] }>('b', 'directory');
+      return agents.some(({ account }) => account === 'li.na');
     });
     await lab.plugIn('8006');
     await browser.goTo('seat');
@@ -281,38 +281,39 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByLabel('密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '上班签入' }).click();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
-    await browser.shoot('seat-ready');
-    // The next button does not wait until the answer to the last one has faded.
+    await browser.screenshot('seat-ready');
+    // The next button must be enabled before the previous action's notification has faded.
     await page.locator('button:enabled', { hasText: /示\s*忙/ }).waitFor({ timeout: 2000 });
     const rung = await lab.phones.call('8005', '8006');
     await page.locator('.my-number', { hasText: '8005' }).waitFor();
-    await browser.shoot('seat-call');
+    await browser.screenshot('seat-call');
     await page.getByLabel('主诉').fill('想问一下几点开门');
     await page.getByRole('button', { name: /提\s*交/ }).click();
     await page.getByText('没有规则中的关键词', { exact: false }).waitFor();
-    await lab.phones.order({ do: 'hangUp', call: rung });
+    await lab.phones.command({ do: 'hangUp', call: rung });
     await page.getByText('没有来电').waitFor();
     assert.equal(await browser.findViolations(), []);
     assert.equal(browser.errors, []);
   });
 
-  it('makes a caller an emergency by a key while the call-taker types, and notes how the call ended', async () => {
+  it('escalates a call to an emergency by hot key while the agent is typing, and records the disposition', async () => {
     const { page } = browser;
-    // Nobody else is free for whoever wants an appointment.
+    // Make the other agent unavailable so that the appointment call rings this seat.
     assert.is(await lab.dialCode({ extension: '8005', hz: 0 }, '*14'), 200);
     const call = await lab.trunk.call('carrier', '01065129114');
-    const rung = await lab.until(lab.phones, '8006', undefined, rings, 'his phone rings');
-    await lab.phones.order({ do: 'answer', call: rung.id });
-    // Of the call: that its seat talks is known a moment earlier, when there is no such key yet.
+    const rung = await lab.until(lab.phones, '8006', undefined, rings, "the agent's phone rings");
+    await lab.phones.command({ do: 'answer', call: rung.id });
+    // Wait for the call's state, not the seat's: the seat shows as talking slightly earlier, before the hot key is
+    // active.
     await page.locator('.my-caller', { hasText: '通话中' }).waitFor();
     await page.getByLabel('主诉').fill('头晕，站不稳');
-    // The cursor stays where he types.
+    // The hot key must work while the text field has the focus.
     await page.getByLabel('主诉').press('F2');
     await page.getByText('再按一次 F2', { exact: false }).waitFor();
-    await browser.shoot('seat-emergency');
+    await browser.screenshot('seat-emergency');
     await page.getByLabel('主诉').press('F2');
     await page.getByText('正在呼叫急救坐席', { exact: false }).waitFor();
-    await lab.trunk.order({ do: 'hangUp', call });
+    await lab.trunk.command({ do: 'hangUp', call });
     await page.getByRole('button', { name: '已解决' }).click();
     await page.getByText('已记录').waitFor();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
@@ -322,36 +323,39 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(browser.errors, []);
   });
 
-  it('calls an emergency number as a test, and says that the carrier does not bring it back', async () => {
+  it('places a test call to an emergency number and reports that the carrier did not route it back', async () => {
     const { page } = browser;
     await browser.goTo('trunks');
     await page.getByRole('button', { name: '立即测试' }).first().click();
     await page.getByText('无人应答', { exact: false }).first().waitFor({ timeout: 15_000 });
-    await browser.shoot('test-calls');
+    await browser.screenshot('test-calls');
     assert.equal(browser.errors, []);
   });
 
-  it('drains the other node, moves its address away and home with a talk on it, and tells what became of that', async (t) => {
+  it('drains the other node, moves its address and fails back during a connected call, and reports the outcome', async (t) => {
     const { page } = browser;
     const phone = await lab.plugIn('8012', { isSecure: true }, 'b');
-    t.defer(() => lab.calm([], 'b'));
+    t.defer(() => lab.reset([], 'b'));
     await lab.logIn(phone, '1012');
     const patient = await lab.trunk.call('carrier-b', '01065129315', '13800138077');
     const { id } = await lab.until(lab.phones, '8012', undefined, rings, 'the seat rings');
-    await lab.phones.order({ do: 'answer', call: id });
+    await lab.phones.command({ do: 'answer', call: id });
     const talk = (): Promise<void> =>
-      lab.talk([lab.trunk, 'carrier-b', patient, CARRIER_HZ], [lab.phones, '8012', id, phone.hz]);
+      lab.waitForTwoWayAudio(
+        [lab.trunk, 'carrier-b', patient, CARRIER_HZ],
+        [lab.phones, '8012', id, phone.hz],
+      );
     const confirm = (): Promise<void> => page.getByRole('button', { name: /^确\s?定$/ }).click();
     const move = async (name: string, from: string, to: string): Promise<void> => {
       const isDue = async (): Promise<boolean> =>
         (await box.ownership(from)).some(
-          ({ home, state, partnerUnfit }) =>
-            home === 'b' && state === 'Settled' && partnerUnfit === undefined,
+          ({ home, state, partnerUnreadyReason }) =>
+            home === 'b' && state === 'Settled' && partnerUnreadyReason === undefined,
         );
-      await waitFor(`${to} is fit to have it`, isDue, { deadlineMs: 20_000 });
+      await waitFor(`${to} is ready to take the address`, isDue, { deadlineMs: 20_000 });
       await page.locator('.held', { hasText: SERVICE_ADDRESSES.b }).getByRole('button', { name }).click();
       await confirm();
-      await waitFor(`${to} has it`, async () => (await findHolders(box))[1] === to);
+      await waitFor(`${to} holds the address`, async () => (await findHolders(box))[1] === to);
     };
     await browser.goTo('nodes');
 
@@ -360,20 +364,23 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await confirm();
     await page.getByRole('button', { name: '恢复接入来电' }).waitFor();
     const next = await lab.trunk.call('carrier-b', '01065129315');
-    assert.is((await lab.until(lab.trunk, 'carrier-b', next, isOver, 'he is sent on')).status, 503);
+    assert.is(
+      (await lab.until(lab.trunk, 'carrier-b', next, isOver, 'the new call is rejected')).status,
+      503,
+    );
     await page.getByRole('button', { name: '恢复接入来电' }).click();
     await page.getByRole('button', { name: '停止接入新来电' }).nth(1).waitFor();
 
     await move('移到伙伴节点', 'b', 'a');
     await page.getByRole('row', { name: /B → A\s*计划.*\s1\s0\s/ }).waitFor();
     await talk();
-    await browser.shoot('moved');
+    await browser.screenshot('moved');
     await browser.goTo('calls');
     await page.getByRole('button', { name: '13800138077' }).click();
     const details = page.getByRole('dialog');
     await details.getByText(SERVICE_ADDRESSES.b).waitFor();
     assert.match(await details.innerText(), /节点\s+A\s+服务地址\s+10\.77\.0\.12\s+代次\s+\d/);
-    await browser.shoot('call-moved');
+    await browser.screenshot('call-moved');
     await page.keyboard.press('Escape');
 
     await browser.goTo('nodes');
@@ -382,7 +389,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(browser.errors, []);
   });
 
-  it('restarts a service of the other node, after it has said what that does to calls', async () => {
+  it('restarts a service on the other node after warning about the effect on calls', async () => {
     const { page } = browser;
     const pidOf = async (name: string): Promise<number | undefined> => {
       const { services } = await box.status('b');
@@ -393,17 +400,17 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('button', { name: '重启服务' }).nth(1).click();
     await page.getByRole('menuitem', { name: 'rtpengine' }).click();
     await page.getByText('约一秒钟没有声音').waitFor();
-    await browser.shoot('restart');
+    await browser.screenshot('restart');
     await page.getByRole('button', { name: /^重\s?启$/ }).click();
     await page.getByText('rtpengine 正在重启').waitFor({ timeout: 10_000 });
-    await waitFor('it is another process', async () => {
+    await waitFor('the service has a new process ID', async () => {
       const now = await pidOf('rtpengine');
       return (now !== undefined && now !== before) || notYet(now);
     });
     assert.equal(browser.errors, []);
   });
 
-  it('has a rule changed: proposed from the active one, refused when it leads nowhere, tried, activated, rolled back', async () => {
+  it('edits a routing rule: rejects an unknown department, then saves, dry-runs, activates and rolls back', async () => {
     const { page } = browser;
     const isActive = (version: number): Promise<void> =>
       page
@@ -418,26 +425,26 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await text.fill(active.replace('"departmentId": "reception"', '"departmentId": "nowhere"'));
     await page.getByRole('button', { name: '检查并保存' }).click();
     await page.getByText('请先新增该科室，或改选其他科室。', { exact: false }).waitFor();
-    await browser.shoot('routing-refused');
+    await browser.screenshot('routing-refused');
     await page.getByRole('button', { name: '放弃草稿' }).click();
     await page.getByRole('tab', { name: '被叫号码' }).click();
     await page.getByRole('button', { name: '修改 main-line' }).click();
     await page.getByRole('combobox', { name: '科室' }).click();
     await page.getByTitle('投诉与建议').click();
-    await browser.shoot('routing-rule');
+    await browser.screenshot('routing-rule');
     await page.getByRole('button', { name: '放入草稿' }).click();
     await page.getByText('正在修改草稿', { exact: false }).waitFor();
-    await browser.shoot('routing-draft');
+    await browser.screenshot('routing-draft');
     assert.equal(await browser.findViolations(), []);
     await page.getByRole('button', { name: '检查并保存' }).click();
     await page.getByText('草稿已保存为第 2 版', { exact: false }).waitFor();
     const proposed = page.locator('tr', { has: page.locator('b', { hasText: /^2$/ }) });
     await proposed.getByRole('button', { name: '试运行' }).click();
     await page.getByText('路历史通话中', { exact: false }).waitFor();
-    // Somebody else, or the same person after a reload, finds it as it is.
+    // The dry-run result is kept on the server, so it survives a reload and is visible to other users.
     await page.reload();
     await page.getByText('第 2 版的试运行结果', { exact: false }).waitFor();
-    await browser.shoot('routing-dry-run');
+    await browser.screenshot('routing-dry-run');
     await proposed.getByRole('button', { name: /生\s*效/ }).click();
     await page.getByRole('button', { name: /确\s*定/ }).click();
     await isActive(2);
@@ -447,14 +454,14 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
       .last()
       .click();
     await isActive(1);
-    // The browser tells of the document that was refused.
+    // The browser logs the 4xx response to the invalid configuration.
     assert.equal(
       browser.errors.splice(0).filter((error) => !/4\d\d/.test(error)),
       [],
     );
   });
 
-  it('speaks English, too, with no word of Chinese left in its own texts, as readable in the light, and fits any screen', async () => {
+  it('renders every page in English and the light theme, with no Chinese UI text, accessibility violations or clipping', async () => {
     const { page } = browser;
     await browser.goTo('overview');
     await page.getByRole('button', { name: 'English' }).click();
@@ -463,14 +470,14 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const wrong: unknown[] = [];
     for (const route of ROUTES) {
       await browser.goTo(route);
-      // Names of people and words of rules are what they are.
+      // Personal names and rule keywords are data and are not translated.
       const shown = await page.locator(OWN_TEXTS).allInnerTexts();
       const texts = shown.map((text) => text.replaceAll('李娜', ''));
       wrong.push(...texts.filter((text) => /\p{Script=Han}/u.test(text)).map((text) => ({ route, text })));
       wrong.push(...(await browser.findViolations()).map((violation) => ({ route, ...violation })));
-      await browser.shoot(`${route}-en`);
+      await browser.screenshot(`${route}-en`);
       for (const [width, height] of WINDOWS)
-        wrong.push(...(await findCut(page, width, height)).map((cut) => ({ route, width, cut })));
+        wrong.push(...(await findClipped(page, width, height)).map((cut) => ({ route, width, cut })));
     }
     await browser.goTo('overview');
     await page.getByRole('button', { name: 'Dark' }).click();
@@ -478,7 +485,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(wrong, []);
   });
 
-  it('lives on when its node dies, says so, and shows who took over', async () => {
+  it('survives the failure of its node, reports it, and shows which node took over', async () => {
     const { page } = browser;
     await browser.goTo('overview');
     const marked = await page.evaluate(() => {
@@ -492,15 +499,15 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('节点 A 没有应答', { exact: true }).first().waitFor({ timeout: 10_000 });
     const holder = page.locator('.node-box', { hasText: '10.77.0.11' }).filter({ hasText: /B\s*院内/ });
     await holder.waitFor();
-    await browser.shoot('node-dead');
+    await browser.screenshot('node-dead');
     const mark = await page.evaluate(() => (globalThis as unknown as { mark?: number }).mark);
-    assert.is(mark, 7, 'the page was not loaded again');
+    assert.is(mark, 7, 'the page was not reloaded');
     assert.equal(
       browser.errors.splice(0).filter((error) => !LOST.test(error)),
       [],
     );
     await browser.goTo('nodes');
-    await browser.shoot('nodes-dead');
+    await browser.screenshot('nodes-dead');
     await box.powerOn('a');
     await page
       .getByText('节点 A 没有应答', { exact: true })

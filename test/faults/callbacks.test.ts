@@ -1,4 +1,4 @@
-/** Callers who would rather be called back than wait: their place stays, also when their node dies, or both. */
+/** Tests queue callbacks. The caller keeps the queue position, even if one or both nodes fail. */
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';
@@ -16,7 +16,7 @@ interface Waiting {
   readonly callback?: { readonly number: string; readonly dueWallMs: number };
 }
 
-spec('who is called back', { deadlineMs: 90_000 }, (it, before) => {
+spec('queue callbacks', { deadlineMs: 90_000 }, (it, before) => {
   let lab: CallLab;
   let seat: Phone;
 
@@ -25,110 +25,117 @@ spec('who is called back', { deadlineMs: 90_000 }, (it, before) => {
     await lab.openCarrier();
     seat = await lab.plugIn('8005');
     await lab.logIn(seat, '1005');
-    // Nobody takes calls until a test says so.
+    // The agent stays unavailable until a test makes it ready.
     await lab.dialCode(seat, '*14');
   });
 
   const carrier = (id: string): Party => [lab.trunk, 'carrier', id, CARRIER_HZ];
 
-  async function keepPlace(node: 'a' | 'b' = 'a'): Promise<Waiting> {
+  async function requestCallback(node: 'a' | 'b' = 'a'): Promise<Waiting> {
     const patient = await lab.trunk.call('carrier', MAIN, PATIENT);
     await lab.hears(lab.trunk, 'carrier', patient, 'music');
-    await lab.trunk.order({ do: 'press', call: patient, keys: '2' });
-    await lab.until(lab.trunk, 'carrier', patient, isOver, 'he hears that he is called back', 30_000);
+    await lab.trunk.command({ do: 'press', call: patient, keys: '2' });
+    await lab.until(
+      lab.trunk,
+      'carrier',
+      patient,
+      isOver,
+      'the callback is confirmed and the call ends',
+      30_000,
+    );
     return waitFor(
-      'he has had time to put down the phone',
+      'the callback is due',
       async () => {
-        const [place] = await lab.ask<readonly Waiting[]>(node, 'queue');
-        assert.is(place?.callback?.number, PATIENT);
-        return place?.callback !== undefined && place.callback.dueWallMs <= Date.now()
-          ? place
-          : notYet(place);
+        const [entry] = await lab.request<readonly Waiting[]>(node, 'queue');
+        assert.is(entry?.callback?.number, PATIENT);
+        return entry?.callback !== undefined && entry.callback.dueWallMs <= Date.now()
+          ? entry
+          : notYet(entry);
       },
       { deadlineMs: 10_000 },
     );
   }
 
-  /** The seat answers, hears music while the patient is called, and both talk. */
+  /** Completes a callback: the seat answers and hears music on hold while the patient is called, and then both talk. */
   async function callBack(): Promise<void> {
     const there = await lab.until(lab.phones, '8005', undefined, rings, 'the seat rings', 20_000);
     assert.is(there.caller, PATIENT);
-    await lab.phones.order({ do: 'answer', call: there.id });
+    await lab.phones.command({ do: 'answer', call: there.id });
     const { id } = await lab.until(lab.trunk, 'carrier', undefined, rings, 'the patient is called');
     await lab.hears(lab.phones, '8005', there.id, 'music');
-    await lab.trunk.order({ do: 'answer', call: id });
-    await lab.talk(carrier(id), [lab.phones, '8005', there.id, seat.hz]);
-    await lab.trunk.order({ do: 'hangUp', call: id });
-    await lab.until(lab.phones, '8005', there.id, isOver, 'the seat hears that it is over');
+    await lab.trunk.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(carrier(id), [lab.phones, '8005', there.id, seat.hz]);
+    await lab.trunk.command({ do: 'hangUp', call: id });
+    await lab.until(lab.phones, '8005', there.id, isOver, 'the call ends at the seat');
   }
 
-  it('has his place before who came later, and the record says that he was called', async () => {
-    const place = await keepPlace();
+  it('serves a callback before a later caller and records it as done', async () => {
+    const entry = await requestCallback();
     const later = await lab.trunk.call('carrier', MAIN, OTHER);
     await lab.hears(lab.trunk, 'carrier', later, 'music');
     await lab.dialCode(seat, '*13');
     await callBack();
-    // Written up: the next one is served.
+    // The agent ends wrap-up, so the next caller is served.
     await lab.dialCode(seat, '*13');
-    const next = await lab.until(lab.phones, '8005', undefined, rings, 'the seat rings for the next');
+    const next = await lab.until(lab.phones, '8005', undefined, rings, 'the seat rings for the next caller');
     assert.is(next.caller, OTHER);
-    await lab.phones.order({ do: 'answer', call: next.id });
-    await lab.talk(carrier(later), [lab.phones, '8005', next.id, seat.hz]);
-    await lab.trunk.order({ do: 'hangUp', call: later });
-    await lab.isQuiet();
-    await waitFor('the store has it', async () => {
+    await lab.phones.command({ do: 'answer', call: next.id });
+    await lab.waitForTwoWayAudio(carrier(later), [lab.phones, '8005', next.id, seat.hz]);
+    await lab.trunk.command({ do: 'hangUp', call: later });
+    await lab.waitUntilIdle();
+    await waitFor('the callback is stored as done', async () => {
       const rows = await lab.query(
-        `SELECT state, attempts FROM queue_entries WHERE entry_id = '${place.callId}'`,
+        `SELECT state, attempts FROM queue_entries WHERE entry_id = '${entry.callId}'`,
       );
       return (rows[0]?.[0] === 'done' && rows[0][1] === 1) || notYet(rows);
     });
   });
 
-  it('has it at the partner when his node dies', async () => {
+  it('keeps the queue position on the partner when the node fails', async () => {
     await lab.dialCode(seat, '*14');
-    const place = await keepPlace();
+    const entry = await requestCallback();
     await box.kill('a');
-    // Dialled in the gap: his seat was dispatched by the node that is gone.
+    // The code is dialled during the failover, and the failed node was this seat's dispatch node.
     await lab.dialCode(seat, '*13');
-    await waitFor('the place is one of b', async () => {
-      const entries = await lab.ask<readonly Waiting[]>('b', 'queue');
-      const known = entries.find(({ callId }) => callId === place.callId);
-      const isKept = known?.mediaNode === 'b' && known.arrivedWallMs === place.arrivedWallMs;
+    await waitFor('node b owns the queue entry', async () => {
+      const entries = await lab.request<readonly Waiting[]>('b', 'queue');
+      const known = entries.find(({ callId }) => callId === entry.callId);
+      const isKept = known?.mediaNode === 'b' && known.arrivedWallMs === entry.arrivedWallMs;
       return isKept || notYet(entries);
     });
     await callBack();
   });
 
-  it('has it when both nodes of the site have been without power', async () => {
+  it('keeps the queue position after both nodes lose power', async () => {
     await lab.dialCode(seat, '*14');
-    const place = await keepPlace('b');
-    await waitFor('the store has it', async () => {
-      const sql = `SELECT state FROM queue_entries WHERE entry_id = '${place.callId}'`;
+    const entry = await requestCallback('b');
+    await waitFor('the callback request is in the store', async () => {
+      const sql = `SELECT state FROM queue_entries WHERE entry_id = '${entry.callId}'`;
       const rows = await lab.query(sql, 'b');
       return rows[0]?.[0] === 'waiting' || notYet(rows);
     });
     await box.kill('b');
     await Promise.all([box.powerOn('a'), box.powerOn('b')]);
-    const places = (): Promise<readonly Waiting[]> => lab.ask<readonly Waiting[]>('a', 'queue');
+    const queueEntries = (): Promise<readonly Waiting[]> => lab.request<readonly Waiting[]>('a', 'queue');
     await waitFor(
-      'the place is there again',
+      'the queue entry is restored',
       async () => {
-        const entries = await places().catch(() => []);
-        return entries.some(({ arrivedWallMs }) => arrivedWallMs === place.arrivedWallMs) || notYet(entries);
+        const entries = await queueEntries().catch(() => []);
+        return entries.some(({ arrivedWallMs }) => arrivedWallMs === entry.arrivedWallMs) || notYet(entries);
       },
       { deadlineMs: 30_000 },
     );
     assert.is(await lab.phones.register('8005'), 200);
-    // The power of both took the logins as well; who logs in is ready.
+    // The power loss also cleared the logins. An agent is ready after logging in.
     await lab.logIn(seat, '1005');
     await callBack();
-    assert.equal(await places(), []);
+    assert.equal(await queueEntries(), []);
   });
 
-  it('has one closed record of his own call, and one of the call to him', async () => {
+  it('writes one closed CDR for the original call and one for the callback', async () => {
     const rows = await lab.closedRecords('', 7, 'a');
     assert.is(rows.filter(([caller]) => caller === PATIENT).length, 3);
-    // His own may have ended so shortly before a death that nobody has written down why.
+    // The original call may have ended so shortly before a node failure that its end reason was never written.
     const others = rows.filter(([caller]) => caller !== PATIENT);
     assert.equal([...new Set(others.map(([, reason]) => reason))], ['completed']);
   });

@@ -13,9 +13,9 @@ import {
   whenPartnerReads,
 } from '../support/continuity-pair.js';
 
-/** What a wait may take longer on a machine where others work: far below the 130 ms of a WAIT's own time-out. */
+/** Extra time allowed for a wait on a shared machine. It is far below WAIT's own 130 ms timeout. */
 const SLACK_MS = 60;
-/** A call that does not wait at all, on such a machine. */
+/** Time limit, on a shared machine, for a call that does not wait. */
 const UNASKED_MS_MAX = 25;
 
 async function measureWait(port: ContinuityPort): Promise<{ outcome: string; tookMs: number }> {
@@ -24,8 +24,8 @@ async function measureWait(port: ContinuityPort): Promise<{ outcome: string; too
   return { outcome, tookMs: clock.monotonicMs() - startMs };
 }
 
-spec('continuity with a partner that stops', { deadlineMs: 30_000 }, (it) => {
-  it('waits twice for 30 ms, then not at all, and again once it goes on', async (t) => {
+spec('continuity: hung partner', { deadlineMs: 30_000 }, (it) => {
+  it('waits 30 ms twice, then stops waiting until the partner resumes', async (t) => {
     const { a, b, replicaOfA } = await openRedis(t);
     await whenState(a, 'paired');
     const states: string[] = [];
@@ -44,7 +44,7 @@ spec('continuity with a partner that stops', { deadlineMs: 30_000 }, (it) => {
       assert.ok(tookMs < UNASKED_MS_MAX, `waited ${String(tookMs)} ms`);
     assert.is(a.state(), 'alone');
     assert.equal([a.counters().misses, a.counters().unasked], [2, 4]);
-    await waitFor('the own Redis has them all the same', async () => {
+    await waitFor('the local Redis has all records', async () => {
       const own = await a.readOwn('a1');
       return own.length === 6 || notYet(own.length);
     });
@@ -56,7 +56,7 @@ spec('continuity with a partner that stops', { deadlineMs: 30_000 }, (it) => {
     assert.is((await b.readPartner('a1')).length, 7);
   });
 
-  it('lets all calls go that wait at the same time, after their own deadlines or the second miss', async (t) => {
+  it('releases all concurrent waiters at their own deadlines or at the second miss', async (t) => {
     const { a, replicaOfA } = await openRedis(t);
     await whenState(a, 'paired');
     replicaOfA.hang();
@@ -70,13 +70,13 @@ spec('continuity with a partner that stops', { deadlineMs: 30_000 }, (it) => {
     );
     const tookMs = clock.monotonicMs() - startMs;
     assert.is(outcomes.filter((outcome) => outcome === 'alone').length, 200);
-    assert.ok(tookMs < 41 + SLACK_MS, `the last one went after ${String(tookMs)} ms`);
+    assert.ok(tookMs < 41 + SLACK_MS, `the last waiter was released after ${String(tookMs)} ms`);
     assert.is(a.counters().misses, 2);
   });
 });
 
-spec('continuity with an own Redis that hangs', { deadlineMs: 30_000 }, (it) => {
-  it('never makes a call wait longer than twice 30 ms, and loses nothing', async (t) => {
+spec('continuity: hung local Redis', { deadlineMs: 30_000 }, (it) => {
+  it('delays at most two calls by 30 ms, and loses no record', async (t) => {
     const { a, b, ownOfA } = await openRedis(t);
     await whenState(a, 'paired');
     let resets = 0;
@@ -103,7 +103,7 @@ spec('continuity with an own Redis that hangs', { deadlineMs: 30_000 }, (it) => 
     assert.is(resets, 0);
   });
 
-  it('the newest records win, also over those sent on a connection that was given up', async (t) => {
+  it('keeps the newest records over those sent on an abandoned connection', async (t) => {
     const { a: direct, b, ownOfA, replicaOfA } = await openRedis(t);
     await whenState(direct, 'paired');
     const line = await openSlowLine(t, ownOfA.port);
@@ -114,7 +114,7 @@ spec('continuity with an own Redis that hangs', { deadlineMs: 30_000 }, (it) => 
     await whenState(a, 'paired');
     line.hold();
     a.put('a1', 'dialog-1', 'old');
-    // After three silences of 500 ms the connection is made anew.
+    // The connection is recreated after three timeouts of 500 ms.
     await whenState(a, 'away');
     a.put('a1', 'dialog-1', 'new');
     await whenPartnerReads(b, { 'dialog-1': 'new' });
@@ -123,7 +123,7 @@ spec('continuity with an own Redis that hangs', { deadlineMs: 30_000 }, (it) => 
     await whenPartnerReads(b, { 'dialog-1': 'new', 'dialog-2': 'after' });
   });
 
-  it('drops what is too much to keep, and has everything put again', async (t) => {
+  it('drops an overflowing buffer and requests all records again', async (t) => {
     const { a, b, ownOfA } = await openRedis(t, { continuity: { unsentSizeMax: 2_000 } });
     await whenState(a, 'paired');
     a.onReset(() => {

@@ -1,4 +1,7 @@
-/** Faults of single parts: who is not concerned is not disturbed, and what cannot be healed is named in one sentence. */
+/**
+ * Tests that the failure of one component does not affect the others, and that an unrecoverable failure is reported in
+ * one line.
+ */
 import { spawn } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
 import { Box } from '../../ops/lab/box.js';
@@ -6,7 +9,7 @@ import { getSpace } from '../../ops/lab/box-plan.js';
 import { diesWithParent, inNamespace } from '../../ops/lab/shell.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
-import { PingWatch, longestSilenceMs } from '../support/box/ping-watch.js';
+import { PingMonitor, longestSilenceMs } from '../support/box/ping-watch.js';
 import { StoreWriter } from '../support/box/store-writer.js';
 import {
   clock,
@@ -23,50 +26,52 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const { box, said } = makeTestBox();
 
-/** Lines about trouble that a partner's death must leave in a survivor's log, each with its reason. */
+/** Warnings and errors that are expected in the surviving node's logs after its partner fails. */
 const EXPECTED: readonly RegExp[] = [
-  // Whatever the store says about the address of the peer that died: connections reset, refused, timed out.
+  // Any store message about the failed peer's address: connection reset, refused or timed out.
   /^rqlited\.log: .*\b10\.77\.0\.1:\d/,
-  // The store misses its peer, elects, and says so; its peer's connections break.
+  // The store loses contact with its peer and holds an election.
   /^rqlited\.log: \[raft\] .*\[(WARN|ERROR)\] +(failed to (contact|heartbeat to|appendEntries to|make requestVote RPC|pipeline appendEntries|get previous log)|appendEntries rejected)/,
   /^rqlited\.log: \[raft\] .*\[ERROR\] +.*(peer|target)=/,
   /^rqlited\.log: \[cluster-(join|bootstrap)\] .* failed to (join via node at|join cluster at|notify all targets)/,
-  // Two peers hear of the last one at the same moment and both found the cluster: the second is told that it exists.
+  // Two peers discover the last one at the same time and both bootstrap the cluster. The second is told that it already
+  // exists.
   /^rqlited\.log: \[store\] .*cluster bootstrap failed: bootstrap only works on new clusters$/,
-  // The replica tries its master again and again; the master loses its follower.
-  // Seen once, cause not proven: presumably a call that ended as its node died is in the list of the copy, and not in the copy.
+  // The Redis replica keeps reconnecting to its master, and the master loses its replica. The rtpengine warning was
+  // seen once and its cause is unproven: probably a call that ended as its node failed is listed in the replica but has
+  // no data there.
   /^rtpengine\.log: WARNING: .*(Failed to restore call ID .* could not retrieve|'DEL %b': READONLY)/,
   /^redis-(own|partner)\.log: .*(SYNC|MASTER|Connection with (master|replica)|overcommit)/,
-  // The engine says when the partner does not acknowledge its records any more, and when it does again.
+  // The SIP engine logs when the partner stops and resumes acknowledging its records.
   /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner does not hold the records in time)/,
-  // The panel asks the panel of each node, and the one that died does not answer.
+  // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
-  // Call control's link to its partner is cut, and comes back.
+  // Call control loses and regains the link to its partner.
   /^calls\.log: .*"msg":"(node link is down|its seats are dispatched by)"/,
-  // Two cores start a whole node: what is asked meanwhile is answered late, and asked again with the next beat.
+  // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
   /"LIVE_STATE_AWAY".* within 500 ms/,
   /"message":"Connection timeout".*"msg":"redis is away, not logged again"/,
   /"msg":"redis answers nothing, connecting anew"/,
 ];
-const TROUBLE = /\berror\b|\bERR\b|\bfail|panic|fatal|exception|"level":"(warn|error|fatal)"/i;
+const ERROR_PATTERN = /\berror\b|\bERR\b|\bfail|panic|fatal|exception|"level":"(warn|error|fatal)"/i;
 
-async function findTrouble(nodeId: string): Promise<string[]> {
+async function findUnexpectedErrors(nodeId: string): Promise<string[]> {
   const folder = `${box.stateFolder}/${nodeId}/log`;
   const files = await readdir(folder);
   const texts = await Promise.all(files.map((file) => readFile(`${folder}/${file}`, 'utf8')));
   return files
     .flatMap((file, index) => (texts[index] ?? '').split('\n').map((line) => `${file}: ${line}`))
-    .filter((line) => TROUBLE.test(line) && !EXPECTED.some((pattern) => pattern.test(line)))
+    .filter((line) => ERROR_PATTERN.test(line) && !EXPECTED.some((pattern) => pattern.test(line)))
     .map((line) => line.slice(0, 600));
 }
 
-spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
+spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
   });
 
-  it("the survivor's logs have nothing unexpected after its partner has died and come back", async () => {
+  it('logs nothing unexpected on the surviving node when its partner fails and returns', async () => {
     await box.kill('a');
     await waitFor('b has taken over and the store has a leader again', async () => {
       const { serviceAddresses = [], raft } = await box.inspect('b');
@@ -75,12 +80,12 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
     });
     await box.powerOn('a');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
-    assert.equal(await findTrouble('b'), []);
+    assert.equal(await findUnexpectedErrors('b'), []);
     assert.equal(said, []);
   });
 
-  it('a full disk on a stops nothing on b, and a is whole again once it has room', async (t) => {
-    const ping = new PingWatch(box, SERVICE_ADDRESSES.b);
+  it('keeps b working while the disk of a is full, and a recovers once space is freed', async (t) => {
+    const ping = new PingMonitor(box, SERVICE_ADDRESSES.b);
     t.defer(() => ping.stop());
     await waitFor('b answers', () => ping.replies > 0);
     const fromMs = clock.wallMs();
@@ -90,7 +95,7 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
     t.defer(() => {
       writer.stop();
     });
-    await waitFor('b takes writes', () => writer.acksMs.length > 20 || notYet(writer.acksMs.length), {
+    await waitFor('b accepts writes', () => writer.acksMs.length > 20 || notYet(writer.acksMs.length), {
       deadlineMs: 20_000,
     });
     const { services } = await box.status('b');
@@ -101,22 +106,22 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
     const toMs = clock.wallMs();
     const report = await ping.stop();
     assert.ok(report.repliesMs.length > 100, String(report.repliesMs.length));
-    assert.ok(longestSilenceMs(report, fromMs, toMs) < 150, 'the address of b was never silent');
+    assert.ok(longestSilenceMs(report, fromMs, toMs) < 150, 'the address of b stayed reachable');
     await box.freeDisk('a');
-    // What was given up for want of room is not tried again by itself.
+    // A service that was given up because the disk was full is not restarted automatically.
     const isGivenUp = (await box.status('a')).services.some(({ state }) => state === 'Failed');
     if (isGivenUp) {
       await box.kill('a');
       await box.powerOn('a');
     }
-    // A leader whose entries were refused may never send any again (docs/adr/0009): another one does.
+    // A leader whose entries were rejected may never send any again (docs/adr/0009), so force a new election.
     const leader = await findLeader(box);
     if (leader !== undefined) await box.killService(leader.id, 'rqlited');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
     said.length = 0;
   });
 
-  it('a daemon whose port is taken is given up in one sentence, with the end of its log', async (t) => {
+  it('gives up on a daemon whose port is in use and reports it in one line with the tail of its log', async (t) => {
     const port = 2225;
     const squat =
       `const net = require('node:net'); const take = () => net.createServer()` +
@@ -131,18 +136,18 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
     t.defer(() => {
       squatter.kill('SIGKILL');
     });
-    await waitFor('it wants the port', async () => {
+    await waitFor('the competing process is running', async () => {
       const listening = await box.runIn('a', ['pgrep', '-f', 'const take = ']).catch(() => '');
       return listening !== '';
     });
     const taken = () => waitFor('the port is taken', () => isTaken() || notYet('free'), { deadlineMs: 3000 });
-    // On a busy machine rtpengine may have the port again before the other program has had its turn.
+    // On a busy machine rtpengine may rebind the port before the competing process gets to run.
     for (let tries = 0; tries < 4 && !isTaken(); tries += 1) {
       await box.killService('a', 'rtpengine');
       await taken().catch(() => undefined);
     }
     const sentence = await waitFor(
-      'rtpengine is given up',
+      'the supervisor gives up on rtpengine',
       () => said.find((text) => text.includes('given up')) ?? notYet(said),
       { deadlineMs: 30_000 },
     );
@@ -155,7 +160,7 @@ spec('faults of single parts', { deadlineMs: 90_000 }, (it, before) => {
 });
 
 spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
-  it('is named in one sentence, and the rest of the box comes up', async (t) => {
+  it('is reported in one line while the rest of the lab site starts', async (t) => {
     const sentences: string[] = [];
     const broken = new Box({
       boxId: `t${String(t.rng.integer(0, 999_999))}`,

@@ -1,4 +1,4 @@
-/** The hospital that `npm start` shows, in a hurry. */
+/** Runs the simulated hospital traffic of `npm start` at a higher rate. */
 import { HospitalTraffic } from '../../ops/lab/traffic/hospital-traffic.js';
 import {
   clock,
@@ -10,8 +10,8 @@ import {
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-spec('the hospital in the box', { deadlineMs: 120_000 }, (it) => {
-  it('has callers who hear a person, and no call fails', async (t) => {
+spec('simulated hospital traffic', { deadlineMs: 120_000 }, (it) => {
+  it('connects callers to agents without any failed call', async (t) => {
     const { box } = makeTestBox({ isAllDay: true });
     t.defer(() => box.stop());
     await box.start();

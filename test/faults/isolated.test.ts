@@ -1,4 +1,4 @@
-/** A switch lets nothing pass between one node and all others for a while, and its port stays up (docs/adr/0045). */
+/** A switch blocks all traffic to and from one node for a while, although its port stays up (docs/adr/0045). */
 import { CallLab } from '../support/box/call-lab.js';
 import { LastingCalls } from '../support/box/lasting-calls.js';
 import { clock, isEverythingInSync, makeTestBox } from '../support/box/test-box.js';
@@ -7,14 +7,14 @@ import { waitFor } from '../support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';
-/** By then the node knows that it is the one that was cut off. */
+/** Long enough for the node to determine that it is the one that is cut off. */
 const CUT_MS = 7000;
-/** Longer than a partner is believed to be alive without a word. */
+/** Longer than a silent partner is assumed to be alive. */
 const STALL_MS = 700;
-/** What a node has let go is gone by then. */
+/** Long enough for a node to discard the calls that it has released. */
 const AFTER_HEAL_MS = 12_000;
 
-spec('a node that nobody reaches for a while', { deadlineMs: 90_000 }, (it, before) => {
+spec('a temporarily partitioned node', { deadlineMs: 90_000 }, (it, before) => {
   let calls: LastingCalls;
 
   async function holdersOf(home: string): Promise<readonly string[]> {
@@ -29,15 +29,15 @@ spec('a node that nobody reaches for a while', { deadlineMs: 90_000 }, (it, befo
     await calls.fillQueue();
   });
 
-  it('leaves its calls to the partner, and takes none of those that have begun there since', async () => {
+  it('leaves its calls with the partner and takes none of the calls started in the meantime', async () => {
     const others = box.plan.spaces.map(({ id }) => id).filter((id) => id !== 'a' && id !== 'b');
-    // The partner last: nobody shall hear b when it takes the address of a.
+    // Cut the link to the partner last, so that no host sees b announce the address of a.
     for (const other of [...others, 'a']) await box.partition('b', other);
     await clock.sleep(CUT_MS);
-    await calls.goOn();
+    await calls.assertIntact();
     await calls.talk('a', '8011');
     await calls.talk('b', '8012', COMPLAINTS);
-    // A busy second of the node that has gone on is no reason to believe the other.
+    // A brief stall of the node that kept serving must not make the other node win.
     await box.freezeService('a', 'node', STALL_MS);
     await box.heal();
     await clock.sleep(AFTER_HEAL_MS);
@@ -48,12 +48,12 @@ spec('a node that nobody reaches for a while', { deadlineMs: 90_000 }, (it, befo
         ['a', 'a'],
       ],
     );
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('gets its address back by plan, with all of them', async () => {
-    await box.returnHome();
+  it('gets its address and all of its calls back by failback', async () => {
+    await box.failBackAll();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
-    await calls.goOn();
+    await calls.assertIntact();
   });
 });

@@ -1,4 +1,7 @@
-/** The commands as a person uses them: the built programs, their output, their exit codes, what they leave. */
+/**
+ * Tests the lab commands as a user runs them: the built programs, their output, their exit codes and what they leave
+ * behind.
+ */
 import { get } from 'node:https';
 import { join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
@@ -19,17 +22,17 @@ const lan = `t${String(systemRng().integer(0, 99_999))}`;
 
 const program = (...words: string[]): RunningProgram => new RunningProgram(process.execPath, [LAB, ...words]);
 
-/** Starts a box that is taken down with the test, whatever happens. */
+/** Starts a lab site that is stopped when the test ends, even if it fails. */
 const start = (t: TestContext, ...words: string[]): RunningProgram =>
   program('start', ...words).endWith(t, 'SIGINT');
 
 const lab = (...words: string[]): Promise<Ended> => program(...words).ended();
 
-/** What a box has left on this machine. */
+/** Tracks what each lab site leaves on the host. */
 const traces = new Map([first, second, killed].map((boxId) => [boxId, new BoxTraces(boxId)]));
 const leftOf = async (boxId: string): Promise<string> => ((await traces.get(boxId)?.find()) ?? []).join('\n');
 const remember = async (boxId: string): Promise<void> => {
-  assert.ok(((await traces.get(boxId)?.remember()) ?? 0) > 5, 'the box has namespaces');
+  assert.ok(((await traces.get(boxId)?.remember()) ?? 0) > 5, 'the lab site has namespaces');
 };
 
 function panelOf(program: RunningProgram): string {
@@ -60,11 +63,11 @@ async function untilStatus(sentence: string, box: string, pattern: RegExp): Prom
   );
 }
 
-/** What of the host --attach could have changed. */
+/** Returns the host network settings that --attach could change. */
 function hostNetwork(): Promise<string> {
   const settings = "sysctl -a 2>/dev/null | grep -E '^net.ipv[46].(conf|neigh|ip_forward)'";
-  const look = `ip -json link; ip -json -4 addr; ip -json route; nft list ruleset; ${settings}`;
-  return run(['sh', '-c', look], { clock });
+  const commands = `ip -json link; ip -json -4 addr; ip -json route; nft list ruleset; ${settings}`;
+  return run(['sh', '-c', commands], { clock });
 }
 
 const inOffice = (...words: string[]): Promise<string> =>
@@ -86,10 +89,10 @@ const REFUSED: readonly (readonly [words: readonly string[], said: RegExp])[] = 
   [['power-on', 'a'], /^node a is powered on already\./],
 ];
 
-spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
-  it('two boxes run side by side, take faults, and leave nothing after Ctrl-C', async (t) => {
+spec('lab command line', { deadlineMs: 300_000 }, (it) => {
+  it('runs two lab sites side by side, injects faults and leaves nothing behind after Ctrl-C', async (t) => {
     const [one, two] = [start(t, '--box', first), start(t, '--box', second)];
-    // All processes of both boxes begin at once; two cores need their time, and a busy machine has less than two.
+    // All processes of both sites start at once, which is slow on two cores and slower on a busy machine.
     await Promise.all([one, two].map((program) => program.shows(/Ctrl-C takes everything down/, 180_000)));
 
     for (const box of [first, second]) await remember(box);
@@ -161,14 +164,14 @@ spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
     assert.is(await leftOf(first), '');
   });
 
-  it('what a killed start has left is removed by the next one, which lends its addresses to a LAN', async (t) => {
+  it('cleans up after a killed start on the next start, which attaches its addresses to a LAN', async (t) => {
     const victim = start(t, '--box', killed);
-    // In the middle of the start: namespaces, folder and disks are there, machines are booting.
+    // Midway through start-up: namespaces, directory and disks exist, and the nodes are booting.
     await victim.shows(/disks of/);
     await remember(killed);
     victim.child.kill('SIGKILL');
     await victim.ended();
-    await waitFor('the kernel has ended its processes', async () => {
+    await waitFor('the kernel has terminated its processes', async () => {
       const processes = (await traces.get(killed)?.findProcesses()) ?? [];
       return processes.length === 0 || notYet(processes);
     });
@@ -185,7 +188,7 @@ spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
     assert.is(await inOffice('ping', '-c', '1', '-W', '2', '10.77.0.11'), 'answered');
     const connect = "require('net').connect(8443, '10.77.0.12', () => process.exit(0))";
     assert.is(await inOffice(process.execPath, '-e', connect), 'answered');
-    // Only the service addresses are lent.
+    // Only the service addresses are reachable from the LAN.
     assert.is(await inOffice('ping', '-c', '1', '-W', '1', '10.77.0.1'), 'no answer');
 
     await remember(first);
@@ -196,7 +199,7 @@ spec('the laboratory as a person uses it', { deadlineMs: 300_000 }, (it) => {
     assert.is(await hostNetwork(), before);
   });
 
-  it('Ctrl-C twice in the middle of a start, or nobody who reads on, leaves nothing', async (t) => {
+  it('leaves nothing behind after a double Ctrl-C or a closed stdout during start-up', async (t) => {
     const interrupted = start(t, '--box', first);
     const unread = start(t, '--box', second);
     await Promise.all([interrupted, unread].map((program) => program.shows(/disks of/)));

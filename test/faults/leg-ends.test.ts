@@ -1,4 +1,4 @@
-/** Why a caller is not on the line any more: he has hung up, or his line was cut, and then he is called back. */
+/** Tests how a leg's end is classified: a deliberate hang-up, or a lost line, which leads to a callback. */
 import type { LegEvent, SignallingListener } from '../../appliance/call-control/ports/signalling-port.js';
 import { DrachtioSignalling } from '../../appliance/call-control/signalling/drachtio-signalling.js';
 import { RealClock } from '../../cluster/base/clock.js';
@@ -10,10 +10,10 @@ import { sdp } from '../support/sip/sip-text.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-/** Call control that notes what it hears, and decides nothing. */
+/** A stand-in for call control that only records events. */
 class Listener implements SignallingListener {
   readonly events: LegEvent[] = [];
-  /** By Call-ID. */
+  /** Leg IDs by Call-ID. */
   readonly legs = new Map<string, string>();
   isConnected = false;
   #calls = 0;
@@ -45,7 +45,7 @@ class Listener implements SignallingListener {
   onUnsubscribed = (): void => undefined;
 }
 
-spec('a caller who is not on the line any more', { deadlineMs: 30_000 }, (it, before) => {
+spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, before) => {
   const listener = new Listener();
   let engine: EngineProcess;
   let signalling: DrachtioSignalling;
@@ -68,7 +68,7 @@ spec('a caller who is not on the line any more', { deadlineMs: 30_000 }, (it, be
   });
 
   const legOf = ({ callId }: RawDialog): Promise<string> =>
-    waitFor('call control hears of him', () => listener.legs.get(callId) ?? notYet('nobody'));
+    waitFor('the INVITE is reported', () => listener.legs.get(callId) ?? notYet('nobody'));
   const endOf = (legId: string): Promise<Extract<LegEvent, { kind: 'ended' }>> =>
     waitFor('the leg has ended', () => {
       const event = listener.events.find((one) => one.legId === legId && one.kind === 'ended');
@@ -85,20 +85,20 @@ spec('a caller who is not on the line any more', { deadlineMs: 30_000 }, (it, be
     return { caller, legId };
   }
 
-  it('has hung up', async () => {
+  it('treats a plain BYE as a hang-up', async () => {
     const { caller, legId } = await talk();
     await caller.exchange('BYE', 200);
     assert.not.ok((await endOf(legId)).isLost);
   });
 
-  it('was given up by his carrier, which has heard nothing of him: his line was cut', async () => {
+  it('treats a BYE for an expired session timer as a lost line', async () => {
     const { caller, legId } = await talk();
     const reason = ['Reason', 'SIP;cause=408;text="Session timer expired"'] as const;
     await caller.exchange('BYE', 200, { headers: [reason] });
     assert.ok((await endOf(legId)).isLost);
   });
 
-  it('is not known to his carrier any more, which says so when it is asked: his line was cut', async () => {
+  it('treats a 481 response to a re-INVITE as a lost line', async () => {
     const { caller, legId } = await talk();
     const asked = signalling.renegotiate(legId, sdp()).catch(() => 'refused');
     caller.answer(await caller.incoming('INVITE'), 481);
@@ -106,7 +106,7 @@ spec('a caller who is not on the line any more', { deadlineMs: 30_000 }, (it, be
     assert.ok((await endOf(legId)).isLost);
   });
 
-  it('has rung in vain while the SIP engine died, and does not come again', async () => {
+  it('does not treat an unanswered leg that disappears in a SIP engine crash as a lost line', async () => {
     const caller = RawDialog.calling({ peer, engine: engine.at() });
     caller.invite();
     const legId = await legOf(caller);

@@ -1,4 +1,7 @@
-/** A service address moves with its calls, back again, and away by a death: nobody who talks or waits is lost. */
+/**
+ * Moves a service address with its calls to the partner and back, then fails its node. No connected or queued call may
+ * be lost.
+ */
 import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { isEverythingInSync, makeTestBox, type SiteNodeId } from '../support/box/test-box.js';
@@ -9,12 +12,12 @@ const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';
 
-spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
+spec('moving a service address', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
   let phone: Phone;
   let other: Phone;
   const ids = { talk: '', seat: '', waiting: '' };
-  let place: unknown;
+  let queueEntry: unknown;
 
   before({ deadlineMs: 60_000 }, async (t) => {
     lab = await CallLab.start(t, box);
@@ -29,73 +32,72 @@ spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
 
   const hasCalls = (node: SiteNodeId, count: number): Promise<unknown> =>
     waitFor(`${node} has ${String(count)} calls`, async () => {
-      const calls = await lab.ask<readonly unknown[]>(node, 'calls');
+      const calls = await lab.request<readonly unknown[]>(node, 'calls');
       return calls.length === count || notYet(calls);
     });
 
-  const placeAt = (node: SiteNodeId): Promise<unknown> =>
-    waitFor(`who waits has his place at ${node}`, async () => {
-      const entries = await lab.ask<readonly { callId: string; arrivedWallMs: number; mediaNode: string }[]>(
-        node,
-        'queue',
-      );
+  const queueEntryAt = (node: SiteNodeId): Promise<unknown> =>
+    waitFor(`the queued caller has a queue entry on ${node}`, async () => {
+      const entries = await lab.request<
+        readonly { callId: string; arrivedWallMs: number; mediaNode: string }[]
+      >(node, 'queue');
       const [entry] = entries;
       if (entry?.mediaNode !== node) return notYet(entries);
       return { callId: entry.callId, arrivedWallMs: entry.arrivedWallMs };
     });
 
-  /** Everything that both can do with the call, and the one who waits still waits. */
+  /** Checks that the connected call can be held and resumed on `node` and that the queue entry is unchanged. */
   async function isAlive(node: SiteNodeId): Promise<void> {
     await hasCalls(node, 2);
-    await lab.talk(carrier(ids.talk), party(phone, ids.seat));
-    await lab.phones.order({ do: 'hold', call: ids.seat, isHolding: true });
+    await lab.waitForTwoWayAudio(carrier(ids.talk), party(phone, ids.seat));
+    await lab.phones.command({ do: 'hold', call: ids.seat, isHolding: true });
     await lab.hears(lab.trunk, 'carrier', ids.talk, 'music');
-    await lab.phones.order({ do: 'hold', call: ids.seat, isHolding: false });
-    await lab.talk(carrier(ids.talk), party(phone, ids.seat));
-    assert.equal(await placeAt(node), place);
+    await lab.phones.command({ do: 'hold', call: ids.seat, isHolding: false });
+    await lab.waitForTwoWayAudio(carrier(ids.talk), party(phone, ids.seat));
+    assert.equal(await queueEntryAt(node), queueEntry);
     await lab.hears(lab.trunk, 'carrier', ids.waiting, 'music');
   }
 
-  it('has a call that talks and one that waits', async () => {
+  it('sets up one connected and one queued call', async () => {
     ids.talk = await lab.trunk.call('carrier', MAIN, '13800137101');
     const call = await lab.until(lab.phones, phone.extension, undefined, rings, 'the seat rings');
     ids.seat = call.id;
-    await lab.phones.order({ do: 'answer', call: ids.seat });
+    await lab.phones.command({ do: 'answer', call: ids.seat });
     ids.waiting = await lab.trunk.call('carrier', MAIN, '13800137102');
     await lab.hears(lab.trunk, 'carrier', ids.waiting, 'music');
-    place = await placeAt('a');
+    queueEntry = await queueEntryAt('a');
     await isAlive('a');
   });
 
-  it('takes them to the partner', async () => {
+  it('keeps both calls in a planned move to the partner', async () => {
     await box.move('a', 'a');
     await isAlive('b');
     await hasCalls('a', 0);
   });
 
-  it('and back home', async () => {
+  it('keeps both calls in a failback', async () => {
     await box.move('a', 'b');
     await isAlive('a');
     await hasCalls('b', 0);
   });
 
-  it('and away again when the node dies', async () => {
-    // What was let go is forgotten by then.
-    await waitFor('b has nothing of them any more', async () => {
-      const { liveState } = await lab.ask<{ liveState: { unsent: number } }>('b', 'status');
+  it('keeps both calls in a takeover after a node failure', async () => {
+    // Wait until b has removed the records of the calls that it released.
+    await waitFor('b has flushed its live-state changes', async () => {
+      const { liveState } = await lab.request<{ liveState: { unsent: number } }>('b', 'status');
       return liveState.unsent === 0;
     });
     await box.kill('a');
     await isAlive('b');
   });
 
-  it('and home when the node has come back', async () => {
+  it('keeps both calls in a failback to the restarted node', async () => {
     await box.powerOn('a');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
     await isAlive('a');
   });
 
-  it('and the audit has each time what became of them', async () => {
+  it('records the outcome of each move in the audit log', async () => {
     const fields = ['from', 'to', 'kept', 'lost']
       .map((name) => `json_extract(detail, '$.${name}')`)
       .join(', ');
@@ -106,36 +108,36 @@ spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
       ['callsTakenOver', 'a', 'b', '2', '0'],
       ['callsMoved', 'b', 'a', '2', '0'],
     ];
-    await waitFor('all four are there', async () => {
-      // A node that was switched on later than its partner has got its address by a move, too.
+    await waitFor('the audit log has all four entries', async () => {
+      // Take the last four: a node that booted after its partner also received its address by a move.
       const found = (await lab.query(sql, 'b')).slice(-expected.length);
       return JSON.stringify(found) === JSON.stringify(expected) || notYet(found);
     });
   });
 
-  it('while the node services see that the SIP engines answer', async () => {
+  it('reports both SIP engines as up in the node status', async () => {
     for (const node of ['a', 'b'] as const) {
       const { daemons } = await box.nodeStatus(node);
       assert.is(daemons.find(({ name }) => name === 'sip-engine')?.state, 'up', node);
     }
   });
 
-  it('at last who waited is served, and each call has one record', async () => {
+  it('finally serves the queued caller and leaves one CDR per call', async () => {
     await lab.logIn(other, '1006');
     const call = await lab.until(
       lab.phones,
       other.extension,
       undefined,
       rings,
-      'a seat rings for who waited',
+      'a seat rings for the queued caller',
     );
-    await lab.phones.order({ do: 'answer', call: call.id });
-    await lab.talk(carrier(ids.waiting), party(other, call.id));
-    for (const id of [ids.talk, ids.waiting]) await lab.trunk.order({ do: 'hangUp', call: id });
-    await lab.until(lab.phones, phone.extension, ids.seat, isOver, 'the seat hears of it');
-    await lab.isQuiet('a');
+    await lab.phones.command({ do: 'answer', call: call.id });
+    await lab.waitForTwoWayAudio(carrier(ids.waiting), party(other, call.id));
+    for (const id of [ids.talk, ids.waiting]) await lab.trunk.command({ do: 'hangUp', call: id });
+    await lab.until(lab.phones, phone.extension, ids.seat, isOver, 'the call ends at the seat');
+    await lab.waitUntilIdle('a');
     const sql = "SELECT caller, end_reason FROM calls WHERE caller LIKE '%1380013710%' ORDER BY caller";
-    const rows = await waitFor('the records are closed', async () => {
+    const rows = await waitFor('the CDRs are closed', async () => {
       const found = await lab.query(sql, 'b');
       const isClosed = found.length === 2 && found.every(([, reason]) => reason !== null);
       return isClosed ? found : notYet(found);
@@ -146,9 +148,9 @@ spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
-  it('takes an emergency that nobody has answered there and back', async () => {
+  it('keeps an unanswered emergency call ringing through a move and a failback', async () => {
     const id = await lab.trunk.call('carrier', EMERGENCY, '13800137103');
-    const ringsAnew = (sinceMs: number, sentence: string): Promise<CallReport> =>
+    const ringsAgain = (sinceMs: number, sentence: string): Promise<CallReport> =>
       lab.until(
         lab.phones,
         other.extension,
@@ -156,9 +158,9 @@ spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
         (call) => rings(call) && (call.times.invite ?? 0) > sinceMs,
         sentence,
       );
-    /** @returns when */
+    /** Moves the address away from `owner` and returns the time of the move. */
     const moveFrom = async (owner: SiteNodeId): Promise<number> => {
-      await waitFor(`the partner knows that ${owner} has it`, async () => {
+      await waitFor(`ownership is settled on ${owner}`, async () => {
         const addresses = await box.ownership(owner);
         return addresses.some(({ home, state }) => home === 'a' && state === 'Settled') || notYet(addresses);
       });
@@ -166,11 +168,11 @@ spec('a service address that moves', { deadlineMs: 120_000 }, (it, before) => {
       await box.move('a', owner);
       return nowMs;
     };
-    await ringsAnew(0, 'a seat rings');
-    await ringsAnew(await moveFrom('a'), 'it rings from the partner');
-    const seat = await ringsAnew(await moveFrom('b'), 'it rings from home');
-    await lab.phones.order({ do: 'answer', call: seat.id });
-    await lab.talk(carrier(id), party(other, seat.id));
-    await lab.trunk.order({ do: 'hangUp', call: id });
+    await ringsAgain(0, 'a seat rings');
+    await ringsAgain(await moveFrom('a'), 'it rings from the partner');
+    const seat = await ringsAgain(await moveFrom('b'), 'it rings from home');
+    await lab.phones.command({ do: 'answer', call: seat.id });
+    await lab.waitForTwoWayAudio(carrier(id), party(other, seat.id));
+    await lab.trunk.command({ do: 'hangUp', call: id });
   });
 });

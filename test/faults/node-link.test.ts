@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { RealClock, type Timer } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
-import { BEAT_MS, NodeLink, SILENT_MS_MAX } from '../../cluster/node-link/node-link.js';
+import { HEARTBEAT_INTERVAL_MS, NodeLink, LINK_TIMEOUT_MS } from '../../cluster/node-link/node-link.js';
 import { findFreePort } from '../support/free-port.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { waitFor } from '../support/wait.js';
@@ -12,16 +12,16 @@ const log = openLog({ name: 'test', level: 'silent' });
 const A = { id: 'a', address: '127.0.0.2' };
 const B = { id: 'b', address: '127.0.0.3' };
 
-/** What may wait a moment waits for ever. */
+/** A clock on which short timers never fire, so batched messages wait indefinitely. */
 class LazyClock extends RealClock {
   override schedule(delayMs: number, action: () => void): Timer {
-    return delayMs < BEAT_MS ? { cancel: () => undefined } : super.schedule(delayMs, action);
+    return delayMs < HEARTBEAT_INTERVAL_MS ? { cancel: () => undefined } : super.schedule(delayMs, action);
   }
 }
 
 type Message = Readonly<Record<string, unknown>>;
 
-/** One end, and what it has seen. */
+/** One end of the link, with the events that it has seen. */
 class End {
   readonly link: NodeLink;
   readonly messages: Message[] = [];
@@ -51,7 +51,7 @@ class End {
   }
 }
 
-/** Between the two: what it is told to hold back arrives nowhere, and nobody is told. */
+/** A TCP proxy between the two ends that can silently discard traffic. */
 class Hold {
   readonly #sockets: Socket[] = [];
   readonly server: Server;
@@ -75,7 +75,7 @@ class Hold {
     from.on('close', () => to.destroy());
   }
 
-  /** Every connection, once. */
+  /** Closes all current connections. */
   cut(): void {
     for (const socket of this.#sockets.splice(0)) socket.destroy();
   }
@@ -86,7 +86,7 @@ class Hold {
   }
 }
 
-/** Two ends that are up, with what can hold them back between them. */
+/** Opens a link through the proxy and waits until both ends are up. */
 async function openHeld(t: TestContext): Promise<{ a: End; b: End; hold: Hold }> {
   const [port, between, key] = [
     await findFreePort(B.address),
@@ -105,8 +105,8 @@ async function openHeld(t: TestContext): Promise<{ a: End; b: End; hold: Hold }>
   return { a, b, hold };
 }
 
-spec('the link of two nodes', (it) => {
-  it('carries messages both ways in order, and a handler that fails costs one message', async (t) => {
+spec('node link', (it) => {
+  it('delivers messages in order in both directions, and a failing handler loses only its message', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const [a, b] = [new End(A, B, port, key), new End(B, A, port, key)];
     t.defer(() => {
@@ -125,7 +125,7 @@ spec('the link of two nodes', (it) => {
     assert.equal(a.messages, [{ kind: 'after', text: '胸痛' }]);
   });
 
-  it('gathers what nobody waits for, and sends it before what is urgent and before it stops', async (t) => {
+  it('batches non-urgent messages, and flushes them before an urgent one and on stop', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const [a, b] = [new End(A, B, port, key, new LazyClock()), new End(B, A, port, key)];
     t.defer(() => {
@@ -135,17 +135,17 @@ spec('the link of two nodes', (it) => {
     await waitFor('both ends up', () => a.link.isUp && b.link.isUp);
     const numbers = (): unknown => b.messages.map(({ number }) => number);
     a.link.send({ kind: 'count', number: 1 });
-    await clock.sleep(BEAT_MS);
+    await clock.sleep(HEARTBEAT_INTERVAL_MS);
     assert.equal(numbers(), []);
     a.link.send({ kind: 'count', number: 2 }, true);
     a.link.send({ kind: 'count', number: 3 });
-    await waitFor('what is urgent', () => b.messages.length > 0);
+    await waitFor('the urgent message arrives', () => b.messages.length > 0);
     assert.equal(numbers(), [1, 2]);
     a.link.stop();
     await waitFor('the rest', () => b.messages.length === 3);
   });
 
-  it('is down when the other end has gone, and up again when it is back', async (t) => {
+  it('goes down when the other end stops, and up again when it returns', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const a = new End(A, B, port, key);
     let b = new End(B, A, port, key);
@@ -162,23 +162,23 @@ spec('the link of two nodes', (it) => {
     assert.equal([a.ups, a.downs], [2, 1]);
   });
 
-  it('is down when nothing is heard, although nobody has closed it', async (t) => {
+  it('goes down on silence, although the connection is still open', async (t) => {
     const { a, b, hold } = await openHeld(t);
     hold.isHeld = true;
     await waitFor('both down', () => a.downs === 1 && b.downs === 1);
   });
 
-  it('stays up when this process itself has stood still', async (t) => {
+  it('stays up when this process stalls', async (t) => {
     const { a, b } = await openHeld(t);
     for (let times = 0; times < 3; times += 1) {
       const startMs = clock.monotonicMs();
-      while (clock.monotonicMs() < startMs + 3 * SILENT_MS_MAX);
-      await clock.sleep(BEAT_MS);
+      while (clock.monotonicMs() < startMs + 3 * LINK_TIMEOUT_MS);
+      await clock.sleep(HEARTBEAT_INTERVAL_MS);
     }
     assert.equal([a.downs, b.downs], [0, 0]);
   });
 
-  it('is up again, and stays up, when a connection was closed at an end that goes on', async (t) => {
+  it('reconnects and stays up after the connection is closed between two live ends', async (t) => {
     const { a, b, hold } = await openHeld(t);
     hold.cut();
     await waitFor('up again', () => a.ups > 1 && b.ups > 1);
@@ -186,7 +186,7 @@ spec('the link of two nodes', (it) => {
     assert.equal([a.link.isUp, b.link.isUp, a.ups, b.ups], [true, true, 2, 2]);
   });
 
-  it('is no link for whoever has not the key of the site, or is somebody else', async (t) => {
+  it('rejects a peer with the wrong site key or node ID', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const b = new End(B, A, port, key);
     const stranger = new End(A, B, port, randomBytes(32));
@@ -204,6 +204,6 @@ spec('the link of two nodes', (it) => {
     t.defer(() => {
       a.link.stop();
     });
-    await waitFor('the partner is let in', () => a.link.isUp && b.link.isUp);
+    await waitFor('the partner is accepted', () => a.link.isUp && b.link.isUp);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Parts of the ownership of service addresses that fail one by one, on real daemons: whatever happens, each address has
- * one node that answers (continuity rules 1, 2, 4, 9).
+ * Fails the components of address ownership one by one, with real daemons. Each address must always be answered by
+ * exactly one node (continuity rules 1, 2, 4, 9).
  */
 import type { Box } from '../../ops/lab/box.js';
 import {
@@ -11,14 +11,14 @@ import {
   SERVICE_ADDRESSES,
   SITE_NODES,
 } from '../support/box/test-box.js';
-import { countAnswerers } from '../support/box/answerers.js';
-import { PingWatch } from '../support/box/ping-watch.js';
+import { countArpResponders } from '../support/box/arp-responders.js';
+import { PingMonitor } from '../support/box/ping-watch.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const { box, said } = makeTestBox();
 
-/** Each address of the box: state at a, state at b, generation. */
+/** Returns, for each address, its state on a, its state on b and its generation. */
 async function ownershipOf(target: Box): Promise<Record<string, string>> {
   const [atA = [], atB = []] = await Promise.all(SITE_NODES.map((id) => target.ownership(id)));
   return Object.fromEntries(
@@ -31,7 +31,7 @@ async function ownershipOf(target: Box): Promise<Record<string, string>> {
 
 async function assertOneAnswererEach(what: string): Promise<void> {
   for (const address of Object.values(SERVICE_ADDRESSES)) {
-    assert.is(await countAnswerers(box, address), 1, `${what}: ${address}`);
+    assert.is(await countArpResponders(box, address), 1, `${what}: ${address}`);
   }
 }
 
@@ -46,25 +46,25 @@ async function waitUntilSettled(pattern = /^(Settled Other|Other Settled) /): Pr
   );
 }
 
-/** Wherever the addresses are now. */
+/** Moves every address back to its home node and waits until the site has settled. */
 async function waitUntilHome(): Promise<void> {
   await waitUntilSettled();
-  await box.returnHome();
+  await box.failBackAll();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
   await waitUntilSettled();
 }
 
-spec('ownership of addresses when single parts fail', { deadlineMs: 60_000 }, (it, before) => {
+spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
   });
 
-  it('adverts that are lost while everything else passes move nothing and are called by their name', async () => {
+  it('moves no address and reports the lost heartbeat path when only VRRP advertisements are lost', async () => {
     await waitUntilHome();
     const before = await ownershipOf(box);
     await box.partition('a', 'b', { only: 'vrrp' });
-    await waitFor('both nodes keep off what the other holds', async () => {
+    await waitFor('each node yields the address that its partner holds', async () => {
       const seen = await ownershipOf(box);
       const isSo =
         seen['a']?.startsWith('Settled Yielding') === true && seen['b']?.startsWith('Yielding Settled');
@@ -81,7 +81,7 @@ spec('ownership of addresses when single parts fail', { deadlineMs: 60_000 }, (i
     await assertOneAnswererEach('after the heal');
   });
 
-  it('adverts are lost between nodes that have no time: an address moves once at most', async (t) => {
+  it('moves an address at most once when VRRP is lost between overloaded nodes', async (t) => {
     t.defer(async () => {
       await box.heal();
       await waitUntilHome();
@@ -101,9 +101,9 @@ spec('ownership of addresses when single parts fail', { deadlineMs: 60_000 }, (i
   });
 
   for (const service of ['keepalived', 'node', 'redis-own', 'redis-partner']) {
-    it(`${service} of a crashes: one node answers for each address, and everything settles`, async () => {
+    it(`settles with one owner per address after ${service} crashes on a`, async () => {
       await box.killService('a', service);
-      await waitFor('it is restarted', async () => {
+      await waitFor('the service has restarted', async () => {
         const { services } = await box.status('a');
         const seen = services.find(({ name }) => name === service);
         return (seen?.state === 'Up' && seen.restarts > 0) || notYet(seen);
@@ -116,8 +116,8 @@ spec('ownership of addresses when single parts fail', { deadlineMs: 60_000 }, (i
     });
   }
 
-  it('a move by hand there and back loses no ping', async (t) => {
-    const ping = new PingWatch(box, SERVICE_ADDRESSES.a);
+  it('loses no ping during a manual move and failback', async (t) => {
+    const ping = new PingMonitor(box, SERVICE_ADDRESSES.a);
     t.defer(() => ping.stop());
     await waitFor('the address answers', () => ping.replies > 5);
     await box.move('a', 'a');
@@ -125,7 +125,7 @@ spec('ownership of addresses when single parts fail', { deadlineMs: 60_000 }, (i
     await box.move('a', 'b');
     await waitUntilMoved('a');
     const { replies } = ping;
-    await waitFor('it still answers', () => ping.replies > replies + 5);
+    await waitFor('the address still answers', () => ping.replies > replies + 5);
     const report = await ping.stop();
     assert.ok(report.repliesMs.length > 20, String(report.repliesMs.length));
     assert.is(report.lost, 0, `of ${String(report.repliesMs.length)}`);

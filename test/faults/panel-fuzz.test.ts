@@ -1,6 +1,6 @@
 /**
- * Requests made of the interface's own description, right and wrong ones mixed: none is answered with 5xx. Without a leader
- * of the store there is one answer of that kind, and it is the right one: nothing could be saved, try again (503).
+ * Sends valid and invalid requests generated from the API contract and checks that none gets a 5xx response. The only
+ * exception is 503, which is correct while the store has no leader: nothing was saved and the client should retry.
  */
 import { seededRng, type Rng } from '../../cluster/base/rng.js';
 import { CONTRACT, type ContractKey } from '../../web-admin/http/contract.js';
@@ -56,7 +56,7 @@ function textFor({ pattern = '', minLength = 1 }: Schema, rng: Rng): string {
   return 'abcdefghijklmnop'.slice(0, Math.max(minLength, rng.integer(1, 16)));
 }
 
-/** Mostly what the schema says; one value in eight is anything. */
+/** Generates a value that matches the schema, except that one value in eight is hostile. */
 function valueFor(schema: Schema, rng: Rng): unknown {
   if (rng.integer(0, 7) === 0) return rng.pick(NASTY);
   if (schema.enum !== undefined) return rng.pick(schema.enum);
@@ -98,11 +98,11 @@ function requestFor(key: ContractKey, rng: Rng) {
   return { method: method as 'GET' | 'POST' | 'PATCH' | 'DELETE', url, ...payload };
 }
 
-/** The stream never ends; the first account and the logout change who asks. */
+/** Excluded endpoints: the event stream never ends, and first-account setup and logout change the session. */
 const LEFT_OUT = new Set(['GET /api/stream', 'POST /api/session/first', 'DELETE /api/session']);
 
-/** What call control answers to whom it has understood. */
-const VERSION_ORDERS = [
+/** RPC methods for which the fake call control returns a successful result. */
+const VERSION_METHODS = [
   'proposeRouting',
   'dryRunRouting',
   'activateRouting',
@@ -113,14 +113,14 @@ const VERSION_ORDERS = [
   'rollBackSettings',
 ];
 
-/** @returns how often each status was answered */
+/** Sends random requests and returns the number of responses per status code. */
 async function fuzz(
   rng: Rng,
   { count, isStoreAway }: { readonly count: number; readonly isStoreAway: boolean },
   isRight: (answer: LightAnswer) => boolean,
 ): Promise<ReadonlyMap<number, number>> {
   const panel = await openPanel();
-  for (const method of VERSION_ORDERS) panel.answers.set(method, { version: 1 });
+  for (const method of VERSION_METHODS) panel.answers.set(method, { version: 1 });
   const cookies: string[] = [];
   for (const role of ROLES) cookies.push(await panel.logIn([role], ['reception']));
   panel.store.isAway = isStoreAway;
@@ -131,26 +131,26 @@ async function fuzz(
     const headers = { ...panel.headers(rng.pick(cookies)), 'content-type': 'application/json' };
     const answer = await panel.server.inject({ ...request, headers });
     counts.set(answer.statusCode, (counts.get(answer.statusCode) ?? 0) + 1);
-    const told = `${request.method} ${request.url} ${String(answer.statusCode)} ${answer.body}`;
-    assert.ok(isRight(answer), told);
+    const description = `${request.method} ${request.url} ${String(answer.statusCode)} ${answer.body}`;
+    assert.ok(isRight(answer), description);
   }
   return counts;
 }
 
-spec('requests out of the description', { deadlineMs: 120_000 }, (it) => {
-  it('find no fault of the panel: none of ten thousand is answered with 5xx', async (t) => {
+spec('panel API fuzzing', { deadlineMs: 120_000 }, (it) => {
+  it('answers none of 10,000 generated requests with 5xx', async (t) => {
     const rng = seededRng(`panel fuzz ${t.seed}`);
     const counts = await fuzz(
       rng,
       { count: 10_000, isStoreAway: false },
       ({ statusCode }) => statusCode < 500,
     );
-    // It must have got past the door, or it has proven nothing.
+    // The test proves nothing unless many requests get past authentication.
     assert.ok((counts.get(200) ?? 0) > 500, JSON.stringify([...counts]));
     assert.ok((counts.get(400) ?? 0) > 500, JSON.stringify([...counts]));
   });
 
-  it('are told that nothing can be saved while the store has no leader, and nothing worse', async (t) => {
+  it('returns no 5xx other than 503 STORE_NO_LEADER while the store has no leader', async (t) => {
     const rng = seededRng(`panel fuzz without a store ${t.seed}`);
     const counts = await fuzz(
       rng,

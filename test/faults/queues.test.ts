@@ -1,6 +1,6 @@
 /**
- * What a hospital decides about its queues: skills, callers it knows, hours, who rings, who is first, and what becomes
- * of who waits too long. Each prompt is a tone here, so that a caller says what he was told.
+ * Tests the configurable queue behaviour: skills, caller rules, business hours, ring strategy, priority and maximum
+ * wait. Every prompt is replaced with a tone, so the tests can tell which prompts a caller heard.
  */
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
@@ -15,7 +15,7 @@ import { PanelClient } from '../support/panel/panel-client.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-/** The last four digits of what is dialled. */
+/** The last four digits of each dialled number. */
 const LINES = {
   main: '9000',
   appointments: '9114',
@@ -24,11 +24,11 @@ const LINES = {
   travel: '9401',
   dental: '9402',
 };
-/** By how their numbers begin. */
+/** Caller number prefixes. */
 const CALLERS = { patient: '1380', ambulance: '1390', donor: '1370', complainer: '1360' };
-/** Of everybody who calls here. */
+/** Digits common to all caller numbers in this file. */
 const DIGITS = '0012';
-/** No phone has them. */
+/** Prompt tones, which differ from every phone's tone. */
 const TONES = {
   readyOk: 2400,
   closed: 2500,
@@ -42,10 +42,10 @@ const TONES = {
 };
 type Prompt = keyof typeof TONES;
 const PROMPTS = new Map(Object.entries(TONES).map(([prompt, hz]) => [hz, prompt as Prompt]));
-/** The shortest that a hospital may choose; and no seat rings for longer. */
+/** The shortest wait that can be configured. Also used as the ring timeout. */
 const WAIT_MS = 10_000;
 
-/** The demonstration hospital with shorter waits; what a call-taker does is said by his seat. */
+/** The example hospital with shorter waits. Departments are assigned by seat rather than by agent. */
 function documents() {
   const site = parseSite(exampleSite());
   const names = { zh: '门诊', en: 'Clinic' };
@@ -78,7 +78,7 @@ function documents() {
     keys: [],
   });
   const example = exampleTelephony() as {
-    readonly callTakers: readonly object[];
+    readonly agents: readonly object[];
     readonly seats: readonly { readonly extension: string; readonly departments: readonly string[] }[];
   };
   const telephony = {
@@ -86,7 +86,7 @@ function documents() {
     seats: example.seats.map((seat) =>
       seat.extension === '8005' ? { ...seat, departments: [...seat.departments, 'fever-clinic'] } : seat,
     ),
-    callTakers: example.callTakers.map((one) => ({ ...one, departments: [] })),
+    agents: example.agents.map((one) => ({ ...one, departments: [] })),
     queues: [
       { departmentId: 'reception', announceEveryMs: WAIT_MS },
       { departmentId: 'appointments', ringMs: WAIT_MS, maxWaitMs: WAIT_MS, overflowTo: 'complaints' },
@@ -105,8 +105,8 @@ interface Caller {
   readonly number: string;
 }
 
-/** What was said to him, in order. */
-function saidTo({ audio }: CallReport): readonly Prompt[] {
+/** Returns the prompts that the party has heard, in order. */
+function promptsHeard({ audio }: CallReport): readonly Prompt[] {
   const prompts = audio.heard.flatMap(({ hz }) => PROMPTS.get(hz) ?? []);
   return prompts.filter((prompt, at) => prompt !== prompts[at - 1]);
 }
@@ -116,24 +116,24 @@ const { box } = makeTestBox({ calls: documents() });
 spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   let lab: CallLab;
   let panel: PanelClient;
-  /** Of reception, appointments and the fever clinic. */
+  /** Serves reception, appointments and the fever clinic. */
   let plain: Phone;
-  /** Of the first two, with English, dispatched by the other node. */
+  /** Serves reception and appointments, has the English skill and is dispatched by node b. */
   let english: Phone;
   let complaints: Phone;
-  /** One of each node. */
+  /** Fever clinic seats, one on each node. */
   let fever: Phone;
   let otherFever: Phone;
   let phones: readonly Phone[] = [];
   let callers = 0;
 
   const order = (phone: Phone, command: string, ...numbers: string[]): Promise<unknown> =>
-    lab.ask('a', 'commandSeat', { seat: `seat-${phone.extension}`, command, numbers });
+    lab.request('a', 'commandSeat', { seat: `seat-${phone.extension}`, command, numbers });
 
   async function logIn(extension: string, node: SiteNodeId): Promise<Phone> {
     const phone = await lab.plugIn(extension, {}, node);
-    const callTaker = extension.replace(/^8/, '1');
-    assert.equal(await order(phone, 'login', callTaker, examplePin(callTaker)), { outcome: 'loginOk' });
+    const agent = extension.replace(/^8/, '1');
+    assert.equal(await order(phone, 'login', agent, examplePin(agent)), { outcome: 'loginOk' });
     return phone;
   }
 
@@ -149,23 +149,23 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
     otherFever = await logIn('8010', 'b');
     complaints = await logIn('8011', 'a');
     phones = [plain, english, fever, otherFever, complaints];
-    await waitFor('what was given to the panel is heard', async () => {
+    await waitFor('the prompts uploaded through the panel are in use', async () => {
       const call = await lab.phones.call('8005', '*13');
       const isSpokenTo = ({ audio }: CallReport): boolean => audio.heard.some(({ hz }) => hz !== 0);
-      const heard = await lab.until(lab.phones, '8005', call, isSpokenTo, 'something is said');
-      await lab.phones.order({ do: 'hangUp', call });
-      return saidTo(heard).includes('readyOk') || notYet(heard.audio.heard);
+      const heard = await lab.until(lab.phones, '8005', call, isSpokenTo, 'a prompt is heard');
+      await lab.phones.command({ do: 'hangUp', call });
+      return promptsHeard(heard).includes('readyOk') || notYet(heard.audio.heard);
     });
   });
 
-  const calm = (): Promise<void> => lab.calm([]);
+  const reset = (): Promise<void> => lab.reset([]);
 
-  /** These take calls, and nobody else. */
+  /** Makes these seats ready and all others not ready. */
   async function atWork(...some: readonly Phone[]): Promise<void> {
     for (const phone of phones) await order(phone, some.includes(phone) ? 'ready' : 'notReady');
   }
 
-  /** Each has a number of his own. */
+  /** Places a call from a new caller number. */
   async function callIn(
     line: keyof typeof LINES,
     who: keyof typeof CALLERS = 'patient',
@@ -181,56 +181,56 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   const isSilent = async ({ extension }: Phone): Promise<boolean> =>
     !(await lab.phones.calls(extension)).some(rings);
 
-  /** The seat rings for him and answers, and both hear each other. */
+  /** Waits for the seat to ring for this caller, answers and checks two-way audio. */
   async function serve({ extension, hz }: Phone, { agent, id, number }: Caller, afterMs = 0): Promise<void> {
-    const isHis = (call: CallReport): boolean => rings(call) && call.caller === number;
+    const isForCaller = (call: CallReport): boolean => rings(call) && call.caller === number;
     const sentence = `${extension} rings for ${number}`;
-    const call = await lab.until(lab.phones, extension, undefined, isHis, sentence, afterMs + 8000);
-    await lab.phones.order({ do: 'answer', call: call.id });
-    await lab.talk([lab.trunk, agent, id, CARRIER_HZ], [lab.phones, extension, call.id, hz]);
+    const call = await lab.until(lab.phones, extension, undefined, isForCaller, sentence, afterMs + 8000);
+    await lab.phones.command({ do: 'answer', call: call.id });
+    await lab.waitForTwoWayAudio([lab.trunk, agent, id, CARRIER_HZ], [lab.phones, extension, call.id, hz]);
   }
 
-  /** He hangs up, and the call-taker has nothing to write. */
+  /** Hangs up the caller and ends the agent's wrap-up. */
   async function finish(phone: Phone, { id }: Caller): Promise<void> {
-    await lab.trunk.order({ do: 'hangUp', call: id });
-    await waitFor(`${phone.extension} writes up the call`, async () => {
-      const seats = await lab.ask<readonly { extension: string; state: string }[]>('a', 'seats');
+    await lab.trunk.command({ do: 'hangUp', call: id });
+    await waitFor(`${phone.extension} is in wrap-up`, async () => {
+      const seats = await lab.request<readonly { extension: string; state: string }[]>('a', 'seats');
       const seat = seats.find(({ extension }) => extension === phone.extension);
       return seat?.state === 'wrapUp' || notYet(seat);
     });
     await order(phone, 'ready');
   }
 
-  async function isTold({ agent, id }: Caller, ...prompts: readonly Prompt[]): Promise<void> {
-    const isSaid = (call: CallReport): boolean => saidTo(call).join() === prompts.join();
-    await lab.until(lab.trunk, agent, id, isSaid, `he hears ${prompts.join(', ')}`, WAIT_MS + 8000);
+  async function waitForPrompts({ agent, id }: Caller, ...prompts: readonly Prompt[]): Promise<void> {
+    const isSaid = (call: CallReport): boolean => promptsHeard(call).join() === prompts.join();
+    await lab.until(lab.trunk, agent, id, isSaid, `the caller hears ${prompts.join(', ')}`, WAIT_MS + 8000);
   }
 
-  /** The house hangs up. */
-  async function isLetGo({ agent, id }: Caller): Promise<void> {
-    const { endedBy } = await lab.until(lab.trunk, agent, id, isOver, 'he is let go', WAIT_MS + 8000);
+  /** Waits until Wardline hangs up on the caller. */
+  async function waitForHangUp({ agent, id }: Caller): Promise<void> {
+    const { endedBy } = await lab.until(lab.trunk, agent, id, isOver, 'the call is ended', WAIT_MS + 8000);
     assert.is(endedBy, 'them');
   }
 
-  it('have hours: who calls a closed department hears so and is let go, or is served by who stands in', async (t) => {
-    t.defer(calm);
+  it('play the closed announcement and hang up outside business hours, or route to the substitute department', async (t) => {
+    t.defer(reset);
     await atWork(plain);
     const late = await callIn('travel');
-    await isTold(late, 'closed');
-    await isLetGo(late);
+    await waitForPrompts(late, 'closed');
+    await waitForHangUp(late);
     const sentOn = await callIn('dental');
     await serve(plain, sentOn);
     await finish(plain, sentOn);
   });
 
-  it('know skills: who needs one waits for a call-taker who has it, and keeps nobody else waiting', async (t) => {
-    t.defer(calm);
+  it('hold a caller for an agent with the required skill without blocking other callers', async (t) => {
+    t.defer(reset);
     await atWork(plain, english);
     const first = await callIn('english');
     await serve(english, first);
     const second = await callIn('english');
     await waits(second);
-    assert.ok(await isSilent(plain), 'who is free and does not speak it');
+    assert.ok(await isSilent(plain), 'the idle seat without the skill does not ring');
     const other = await callIn('main');
     await serve(plain, other);
     await finish(english, first);
@@ -239,12 +239,12 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
     await finish(english, second);
   });
 
-  it('know callers: a rule leads one to another department, and puts one before who has waited for longer', async (t) => {
-    t.defer(calm);
+  it('apply caller rules that change the department or raise the priority', async (t) => {
+    t.defer(reset);
     await atWork(plain, complaints);
     const complainer = await callIn('main', 'complainer');
     await serve(complaints, complainer);
-    const [call] = await lab.ask<readonly { readonly departmentId: string }[]>('a', 'calls');
+    const [call] = await lab.request<readonly { readonly departmentId: string }[]>('a', 'calls');
     assert.is(call?.departmentId, 'complaints');
     await finish(complaints, complainer);
     await atWork();
@@ -259,37 +259,37 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
     }
   });
 
-  it('ring all seats of a department that wants it, of both nodes, until one answers', async (t) => {
-    t.defer(calm);
+  it('ring all seats on both nodes until one answers when the strategy is ring-all', async (t) => {
+    t.defer(reset);
     const all = [plain, fever, otherFever];
     await atWork(...all);
     for (const phone of [fever, otherFever]) {
       const patient = await callIn('fever');
       const others = all.filter((one) => one !== phone);
       for (const { extension } of others)
-        await lab.until(lab.phones, extension, undefined, rings, `${extension} rings, too`);
+        await lab.until(lab.phones, extension, undefined, rings, `${extension} also rings`);
       await serve(phone, patient);
       for (const { extension } of others)
-        await lab.until(lab.phones, extension, undefined, isOver, `${extension} rings no more`);
+        await lab.until(lab.phones, extension, undefined, isOver, `${extension} stops ringing`);
       await finish(phone, patient);
     }
   });
 
-  it('tell who waits his place and for how long, and let nobody starve behind callers who go first', async (t) => {
-    t.defer(calm);
+  it('announce position and estimated wait, and age calls so that priority callers cannot starve them', async (t) => {
+    t.defer(reset);
     await atWork(plain);
-    // By what a call takes it is known how long the next ones wait.
+    // Complete one call first, because the wait estimate is based on handling time.
     const known = await callIn('main');
     await serve(plain, known);
     await finish(plain, known);
     const talking = await callIn('main');
     await serve(plain, talking);
     const patients = [await callIn('main'), await callIn('main')] as const;
-    await isTold(patients[0], 'greeting', 'position', 'number-1', 'wait-1');
-    await isTold(patients[1], 'greeting', 'position', 'number-2', 'wait-2');
+    await waitForPrompts(patients[0], 'greeting', 'position', 'number-1', 'wait-1');
+    await waitForPrompts(patients[1], 'greeting', 'position', 'number-2', 'wait-2');
     const donor = await callIn('main', 'donor');
     await waits(donor);
-    const queue = await lab.ask<readonly { readonly priority: number }[]>('a', 'queue');
+    const queue = await lab.request<readonly { readonly priority: number }[]>('a', 'queue');
     assert.equal(
       queue.map(({ priority }) => priority),
       [0, 0, 1],
@@ -301,27 +301,27 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
     }
   });
 
-  it('send who has waited too long to the department that helps out; where there is none, he hears so', async (t) => {
-    t.defer(calm);
+  it('overflow to another department after the maximum wait, or play an announcement and hang up if there is none', async (t) => {
+    t.defer(reset);
     await atWork(complaints);
     const [helped, unlucky] = [await callIn('appointments'), await callIn('fever')];
     await serve(complaints, helped, WAIT_MS);
-    await isTold(unlucky, 'greeting', 'maxWait');
-    await isLetGo(unlucky);
+    await waitForPrompts(unlucky, 'greeting', 'maxWait');
+    await waitForHangUp(unlucky);
     await finish(complaints, helped);
   });
 
-  it('are reached by callers of both nodes when one alone serves them since seats were changed, and the panel warns', async (t) => {
-    t.defer(calm);
+  it('serve callers from both nodes and warn when a seat change leaves a department on only one node', async (t) => {
+    t.defer(reset);
     const duties = { departments: ['appointments'], skills: [] };
     await panel.post('people/seats/seat-8004', { ...duties, takesEmergencies: true });
     await panel.post('people/seats/seat-8010', { ...duties, takesEmergencies: false });
     for (const node of SITE_NODES)
-      await waitFor(`${node} goes by the change`, async () => {
-        const { oneSided } = await lab.ask<{ readonly oneSided: readonly object[] }>(node, 'directory');
+      await waitFor(`${node} has applied the change`, async () => {
+        const { oneSided } = await lab.request<{ readonly oneSided: readonly object[] }>(node, 'directory');
         return oneSided.length > 0 || notYet(oneSided);
       });
-    const { oneSided } = await lab.ask<{ readonly oneSided: readonly object[] }>('b', 'directory');
+    const { oneSided } = await lab.request<{ readonly oneSided: readonly object[] }>('b', 'directory');
     assert.equal(oneSided, [{ departmentId: 'fever-clinic', node: 'a', isOfEmergencies: false }]);
     await atWork(fever, otherFever);
     const patient = await callIn('fever', 'patient', 'carrier-b');
@@ -330,7 +330,7 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
     await finish(fever, patient);
   });
 
-  it('leave one closed record of every call, which says how it ended', async () => {
+  it('leave one closed CDR with an end reason for every call', async () => {
     const rows = await lab.closedRecords(DIGITS, callers, 'a');
     const reasons = rows.map(([, reason]) => reason).filter((reason) => reason !== 'completed');
     assert.equal(reasons.toSorted(), ['closed', 'maxWait']);

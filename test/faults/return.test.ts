@@ -1,4 +1,4 @@
-/** A node that has died comes back with an empty disk, as after a repair, while calls talk and wait at its partner. */
+/** A failed node returns with an empty disk, as after a repair, while its partner has connected and queued calls. */
 import type { Settings } from '../../firmware-config/schema/settings.js';
 import { CallLab } from '../support/box/call-lab.js';
 import { LastingCalls } from '../support/box/lasting-calls.js';
@@ -12,7 +12,7 @@ const BREAKS = [
   { code: '78', names: { zh: '会议', en: 'Meeting' } },
 ] as const;
 const COMPLAINTS = '01065129315';
-/** A call-taker who leaves. */
+/** An agent that is removed during the test. */
 const LEAVER = '1010';
 
 interface Status {
@@ -22,11 +22,11 @@ interface Status {
 }
 
 interface Directory {
-  readonly callTakers: readonly { readonly id: string }[];
+  readonly agents: readonly { readonly id: string }[];
   readonly reasons: readonly { readonly code: string }[];
 }
 
-spec('a node that comes back with an empty disk', { deadlineMs: 120_000 }, (it, before) => {
+spec('a node that returns with an empty disk', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
   let calls: LastingCalls;
 
@@ -36,87 +36,87 @@ spec('a node that comes back with an empty disk', { deadlineMs: 120_000 }, (it, 
   });
 
   async function allowBreak(reason: (typeof BREAKS)[number]): Promise<void> {
-    const { document } = await lab.ask<{ document: Settings }>('b', 'settings');
+    const { document } = await lab.request<{ document: Settings }>('b', 'settings');
     const notReadyReasons = [...document.notReadyReasons, reason];
     const order = { document: { ...document, notReadyReasons }, by: 'li' };
-    const { version } = await lab.ask<Status>('b', 'proposeSettings', order);
-    await lab.ask('b', 'activateSettings', { version, by: 'li' });
+    const { version } = await lab.request<Status>('b', 'proposeSettings', order);
+    await lab.request('b', 'activateSettings', { version, by: 'li' });
   }
 
-  /** By what the node goes. */
-  async function bookOf(node: SiteNodeId): Promise<unknown> {
+  /** Returns the routing, settings and directory that are active on the node. */
+  async function configOf(node: SiteNodeId): Promise<unknown> {
     const versions = await Promise.all(
       ['routing', 'settings'].map(async (kind) => {
-        const { version, sha256, refused } = await lab.ask<Status>(node, kind);
+        const { version, sha256, refused } = await lab.request<Status>(node, kind);
         return { version, sha256, refused };
       }),
     );
-    return [...versions, await lab.ask(node, 'directory')];
+    return [...versions, await lab.request(node, 'directory')];
   }
 
-  it('has calls at both nodes, and settings that people have changed', async () => {
+  it('starts with calls on both nodes and modified settings', async () => {
     await calls.talk('a', '8005');
     await calls.talk('b', '8006');
     await calls.hold('a', '8011');
     await calls.fillQueue();
     await allowBreak(BREAKS[0]);
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('dies, and is not there when people change more', async () => {
+  it('fails and misses further configuration changes', async () => {
     await box.kill('a');
-    await calls.goOn();
+    await calls.assertIntact();
     await waitFor('the store has a leader again', () => lab.query('SELECT 1', 'b'), { deadlineMs: 15_000 });
     await allowBreak(BREAKS[1]);
-    await lab.ask('b', 'changePeople', { change: { kind: 'removeCallTaker', id: LEAVER }, by: 'li' });
+    await lab.request('b', 'changeStaff', { change: { kind: 'removeAgent', id: LEAVER }, by: 'li' });
   });
 
-  it('joins the store, gets its copy of live state and its address, and no call hears of it', async () => {
+  it('rejoins the store and regains its live-state replica and address without affecting any call', async () => {
     await box.replaceDisk('a');
     await box.powerOn('a');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
-    await calls.goOn();
+    await calls.assertIntact();
     const applied = (await box.inspect('b')).raft?.appliedIndex ?? NaN;
-    await waitFor('it has the whole store', async () => {
+    await waitFor('node a has caught up with the store', async () => {
       const { raft } = await box.inspect('a');
       return (raft !== undefined && raft.appliedIndex >= applied) || notYet(raft);
     });
   });
 
-  it('goes by what people have accepted, and not by its set-up', async () => {
-    const wanted = await bookOf('b');
-    await waitFor('it goes by the same as its partner', async () => {
-      const found = await bookOf('a');
+  it('uses the current configuration rather than its initial one', async () => {
+    const wanted = await configOf('b');
+    await waitFor('node a has the same configuration as its partner', async () => {
+      const found = await configOf('a');
       return JSON.stringify(found) === JSON.stringify(wanted) || notYet(found);
     });
-    const { callTakers, reasons } = await lab.ask<Directory>('a', 'directory');
-    assert.ok(callTakers.every(({ id }) => id !== LEAVER));
+    const { agents, reasons } = await lab.request<Directory>('a', 'directory');
+    assert.ok(agents.every(({ id }) => id !== LEAVER));
     assert.equal(
       reasons.slice(-BREAKS.length).map(({ code }) => code),
       BREAKS.map(({ code }) => code),
     );
   });
 
-  it('takes new calls, as its partner does', async () => {
+  it('accepts new calls alongside its partner', async () => {
     await calls.talk('a', '8012', COMPLAINTS, { isSecure: true });
     for (const extension of ['8007', '8008']) await calls.serveNext(extension);
     await calls.fillQueue();
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('has all calls of its partner when that dies', async () => {
+  it('takes over all calls when its partner fails', async () => {
     await box.kill('b');
-    await calls.goOn();
+    await calls.assertIntact();
     await box.powerOn('b');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('and each call has one record, closed', async () => {
+  it('leaves one closed CDR per call', async () => {
     await calls.end();
     for (const node of SITE_NODES)
-      await waitFor(`${node} has written all down`, async () => {
-        const { records } = await lab.ask<{ records: { backlog: { entries: number } } }>(node, 'status');
+      await waitFor(`${node} has no CDR backlog`, async () => {
+        const { records } = await lab.request<{ records: { backlog: { entries: number } } }>(node, 'status');
         return records.backlog.entries === 0 || notYet(records);
       });
   });

@@ -1,4 +1,4 @@
-/** A second failure soon after the first: the calls that were there talk, are on hold and wait through all of it. */
+/** Injects a second failure soon after the first. Connected, held and queued calls must survive throughout. */
 import { NODE_INTERFACE } from '../../ops/lab/box-plan.js';
 import { CallLab } from '../support/box/call-lab.js';
 import { LastingCalls } from '../support/box/lasting-calls.js';
@@ -14,14 +14,14 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';
-/** Between the death of the live state and that of its node. */
+/** Delay between the crash of Redis and the failure of its node. */
 const AFTER_REDIS_MS = 300;
-/** Longer than a supervisor waits for a sign of life. */
-const STILL_MS = 12_000;
+/** Longer than the supervisor's watchdog timeout. */
+const STALL_MS = 12_000;
 const AFTER_THAW_MS = 2000;
 const CUT_MS = 2000;
 
-spec('what fails after something else has', { deadlineMs: 120_000 }, (it, before) => {
+spec('consecutive failures', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
   let calls: LastingCalls;
 
@@ -35,64 +35,66 @@ spec('what fails after something else has', { deadlineMs: 120_000 }, (it, before
     calls = await LastingCalls.open(lab, box);
   });
 
-  it('has calls at both nodes that talk, are on hold and wait', async () => {
+  it('sets up connected, held and queued calls on both nodes', async () => {
     await calls.talk('a', '8005');
     await calls.talk('b', '8006');
     await calls.talk('b', '8012', COMPLAINTS, { isSecure: true, firstSequence: 65_400 });
     await calls.hold('a', '8011');
     await calls.fillQueue();
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('a dies and returns, calls go on, b dies', async () => {
+  it('keeps calls when a fails and returns and then b fails', async () => {
     await box.kill('a');
-    await calls.goOn();
+    await calls.assertIntact();
     await comesBack('a');
-    // One of them is at b: the copy that a has of his call is of before.
+    // One of these callers is on b, so the replica of that call on a predates this change.
     for (const extension of ['8007', '8008']) await calls.serveNext(extension);
     await calls.fillQueue();
-    await calls.goOn();
+    await calls.assertIntact();
     await box.kill('b');
-    await calls.goOn();
+    await calls.assertIntact();
     await comesBack('b');
   });
 
-  it('a stands still until b has taken its calls, and goes on', async () => {
-    await box.freeze('a', STILL_MS);
+  it('keeps calls when a stalls until b has taken over and then resumes', async () => {
+    await box.freeze('a', STALL_MS);
     await clock.sleep(AFTER_THAW_MS);
-    await calls.goOn();
-    await box.returnHome();
+    await calls.assertIntact();
+    await box.failBackAll();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('the SIP engine of b dies, and b takes the calls of a before it has counted its own', async () => {
+  it('keeps calls when they move to b just after its SIP engine restarts', async () => {
     await box.killService('b', 'sip-engine');
     await waitFor(
-      'it is back',
-      async () => (await box.askEngine('b', 'status').catch(() => undefined)) !== undefined,
+      'the SIP engine has restarted',
+      async () => (await box.requestEngine('b', 'status').catch(() => undefined)) !== undefined,
     );
-    await waitFor('a knows that it is', async () => {
-      const [unfit] = (await box.ownership('a')).flatMap(({ partnerUnfit = [] }) => partnerUnfit);
+    await waitFor('a sees its partner as ready', async () => {
+      const [unfit] = (await box.ownership('a')).flatMap(
+        ({ partnerUnreadyReason = [] }) => partnerUnreadyReason,
+      );
       return unfit === undefined || notYet(unfit);
     });
     await box.move('a', 'a');
-    await calls.goOn();
+    await calls.assertIntact();
     await box.move('a', 'b');
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('a dies, and when it has just returned call control of b', async () => {
+  it('keeps calls when call control on b crashes just after a has returned', async () => {
     await box.kill('a');
-    await calls.goOn();
+    await calls.assertIntact();
     await comesBack('a');
     await box.killService('b', 'calls');
-    await calls.goOn();
-    await box.returnHome();
+    await calls.assertIntact();
+    await box.failBackAll();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
   });
 
-  it('the nodes hear each other in one direction only', async () => {
+  it('keeps calls through a one-way partition', async () => {
     for (const [from, to] of [
       ['a', 'b'],
       ['b', 'a'],
@@ -100,44 +102,44 @@ spec('what fails after something else has', { deadlineMs: 120_000 }, (it, before
       await box.partition(from, to, { isOneWay: true });
       await clock.sleep(CUT_MS);
       await box.heal();
-      await calls.goOn();
+      await calls.assertIntact();
     }
-    // Whoever heard nothing may have taken an address.
-    await box.returnHome();
+    // The node that received nothing may have taken an address.
+    await box.failBackAll();
   });
 
-  it("the nodes miss each other's adverts, then everything of each other", async () => {
+  it('keeps calls through a VRRP-only partition and then a full partition', async () => {
     for (const options of [{ only: 'vrrp' } as const, {}]) {
       await box.partition('a', 'b', options);
       await clock.sleep(CUT_MS);
       await box.heal();
-      await calls.goOn();
+      await calls.assertIntact();
     }
-    await box.returnHome();
+    await box.failBackAll();
   });
 
-  it('both have the address of a on their interface', async () => {
+  it('keeps calls when the address of a is also added to the interface of b', async () => {
     await box.runIn('b', ['ip', 'address', 'add', `${SERVICE_ADDRESSES.a}/32`, 'dev', NODE_INTERFACE]);
-    await calls.goOn();
-    await waitFor('b has let go of it', async () => {
+    await calls.assertIntact();
+    await waitFor('b has removed the address', async () => {
       const addresses = await box.runIn('b', ['ip', '-o', 'address']);
       return !addresses.includes(`${SERVICE_ADDRESSES.a}/`) || notYet(addresses);
     });
   });
 
-  it('the live state of a dies, and a moment later a', async () => {
+  it('keeps calls when live state on a crashes shortly before a fails', async () => {
     await box.killService('a', 'redis-own');
     await clock.sleep(AFTER_REDIS_MS);
     await box.kill('a');
-    await calls.goOn();
+    await calls.assertIntact();
   });
 
-  it('each of them has one record', async () => {
+  it('leaves one CDR per call', async () => {
     const rows = await calls.end();
-    // What a finds in its journal of them is older than their end.
+    // The journal of node a has older entries for these calls, which must not overwrite their end.
     await comesBack('a');
-    await waitFor('a has written all down', async () => {
-      const { records } = await lab.ask<{ records: { backlog: { entries: number } } }>('a', 'status');
+    await waitFor('a has no CDR backlog', async () => {
+      const { records } = await lab.request<{ records: { backlog: { entries: number } } }>('a', 'status');
       return records.backlog.entries === 0 || notYet(records);
     });
     assert.equal(await calls.records(), rows);

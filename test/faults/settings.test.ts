@@ -1,4 +1,4 @@
-/** How callers are served, changed by people while the site runs. */
+/** Tests changes to the call-handling settings on a running site. */
 import type { Settings } from '../../firmware-config/schema/settings.js';
 import { CallLab, isOver, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox, SITE_NODES } from '../support/box/test-box.js';
@@ -16,7 +16,7 @@ interface Status {
   readonly document: Settings;
 }
 
-spec('settings of the hospital', { deadlineMs: 90_000 }, (it, before) => {
+spec('hospital settings', { deadlineMs: 90_000 }, (it, before) => {
   let lab: CallLab;
   let seat: Phone;
 
@@ -29,38 +29,38 @@ spec('settings of the hospital', { deadlineMs: 90_000 }, (it, before) => {
 
   const isServedBy = async (version: number): Promise<void> => {
     for (const node of SITE_NODES)
-      await waitFor(`${node} goes by version ${String(version)}`, async () => {
-        const status = await lab.ask<Status>(node, 'settings');
+      await waitFor(`${node} uses version ${String(version)}`, async () => {
+        const status = await lab.request<Status>(node, 'settings');
         return status.version === version || notYet(status.version);
       });
   };
 
-  /** At the node that dispatches the seat. @returns what the call-taker hears */
+  /** Sends the not-ready command to both nodes and returns the outcome from the one that dispatches the seat. */
   const takeBreak = async (): Promise<string> => {
     const order = { seat: `seat-${seat.extension}`, command: 'notReady', numbers: [BREAK.code] };
     const heard = await Promise.all(
-      SITE_NODES.map((node) => lab.ask<{ outcome: string }>(node, 'commandSeat', order)),
+      SITE_NODES.map((node) => lab.request<{ outcome: string }>(node, 'commandSeat', order)),
     );
     return heard.find(({ outcome }) => outcome !== 'notNow')?.outcome ?? 'notNow';
   };
 
-  it('count from the next call and the next key on, at every node and without a restart; and so does the way back', async () => {
+  it('take effect on both nodes without a restart, as does a rollback', async () => {
     await isServedBy(1);
-    const { document } = await lab.ask<Status>('a', 'settings');
+    const { document } = await lab.request<Status>('a', 'settings');
     assert.is(await takeBreak(), 'unknownCode');
     const queues = [...document.queues.filter(({ departmentId }) => departmentId !== 'reception'), HURRIED];
     const wanted = { ...document, queues, notReadyReasons: [...document.notReadyReasons, BREAK] };
-    const { version } = await lab.ask<Status>('b', 'proposeSettings', { document: wanted, by: 'li' });
-    await lab.ask('b', 'activateSettings', { version, by: 'li' });
+    const { version } = await lab.request<Status>('b', 'proposeSettings', { document: wanted, by: 'li' });
+    await lab.request('b', 'activateSettings', { version, by: 'li' });
     await isServedBy(version);
     assert.is(await takeBreak(), 'notReadyOk');
     const id = await lab.trunk.call('carrier', MAIN, PATIENT);
-    await lab.until(lab.trunk, 'carrier', id, isOver, 'he has waited long enough', 30_000);
-    await waitFor('the record says why', async () => {
+    await lab.until(lab.trunk, 'carrier', id, isOver, 'the call ends after the maximum wait', 30_000);
+    await waitFor('the CDR has the end reason', async () => {
       const [row] = await lab.query(`SELECT end_reason FROM calls WHERE caller LIKE '%${PATIENT}'`);
       return row?.[0] === 'maxWait' || notYet(row);
     });
-    await lab.ask('a', 'rollBackSettings', { by: 'wang' });
+    await lab.request('a', 'rollBackSettings', { by: 'wang' });
     await isServedBy(1);
     assert.is(await takeBreak(), 'unknownCode');
   });

@@ -1,6 +1,6 @@
 /**
- * The application dies, the engine lives: calls go on under the application that comes after it, and a caller who was
- * ringing is not left in silence. drachtio-server answers 481 to every one of these requests.
+ * Tests an application crash while the engine keeps running: established calls continue under the next application, and
+ * a ringing caller still gets a final response. drachtio-server answers all of these requests with 481.
  */
 import { tmpdir } from 'node:os';
 import { findFreePort } from '../support/free-port.js';
@@ -26,7 +26,7 @@ async function startHolder(t: TestContext, options: object = {}): Promise<Applic
   return holder;
 }
 
-/** With all the dialogs of the one that was killed. */
+/** Starts an application that adopts all dialogs of the killed one. */
 async function startSuccessor(t: TestContext): Promise<ApplicationProcess> {
   const successor = await startHolder(t, { adopt: true });
   const { adopted } = await successor.expect('the dialogs are adopted', 'adopted');
@@ -58,13 +58,13 @@ async function reinvite(call: RawDialog): Promise<void> {
   if (!ok.body.startsWith('v=0')) throw new Error('the answer has no SDP');
 }
 
-spec('calls of an application that was killed', { deadlineMs: 40_000 }, (it, before) => {
+spec('established calls after the application is killed', { deadlineMs: 40_000 }, (it, before) => {
   before(async (t) => {
     engine = await EngineProcess.start({ config: { limits: { trustedSources: ['127.0.0.0/8'] } } });
     t.defer(() => engine.stop());
   });
 
-  it('its successor answers OPTIONS, re-INVITE and BYE of the phones, in 200 of 200 calls', async (t) => {
+  it("the successor answers the phones' OPTIONS, re-INVITE and BYE in all 200 calls", async (t) => {
     const first = await startHolder(t);
     const peer = await openPeer(t);
     const calls = await establish(peer);
@@ -76,7 +76,7 @@ spec('calls of an application that was killed', { deadlineMs: 40_000 }, (it, bef
     assert.equal([options.done, invites.done, byes.done], [CALLS, CALLS, CALLS], options.failures[0]);
   });
 
-  it('its successor sends OPTIONS, re-INVITE and BYE to the phones, in 200 of 200 calls', async (t) => {
+  it('the successor sends OPTIONS, re-INVITE and BYE in all 200 calls', async (t) => {
     const first = await startHolder(t);
     const peer = await openPeer(t);
     const calls = await establish(peer);
@@ -99,7 +99,7 @@ spec('calls of an application that was killed', { deadlineMs: 40_000 }, (it, bef
     assert.equal(answered, { INVITE: CALLS, OPTIONS: CALLS, BYE: CALLS });
   });
 
-  it('a BYE that finds no application at all is answered 200, and nothing is left to adopt', async (t) => {
+  it('answers a BYE with 200 while no application is connected, and leaves no dialog to adopt', async (t) => {
     const first = await startHolder(t);
     const peer = await openPeer(t);
     const call = startCall(peer);
@@ -112,7 +112,7 @@ spec('calls of an application that was killed', { deadlineMs: 40_000 }, (it, bef
   });
 });
 
-spec('a caller whose application is killed while it rings', { deadlineMs: 15_000 }, (it, before) => {
+spec('ringing call after the application is killed', { deadlineMs: 15_000 }, (it, before) => {
   before(async (t) => {
     engine = await EngineProcess.start();
     t.defer(() => engine.stop());
@@ -128,7 +128,7 @@ spec('a caller whose application is killed while it rings', { deadlineMs: 15_000
     return { first, call, invite };
   }
 
-  it('is answered by the application that is there beside it', async (t) => {
+  it('is answered by another connected application', async (t) => {
     for (const how of [{ ring: true }, { silent: true }]) {
       const { first, call, invite } = await ring(t, how);
       const second = await startHolder(t);
@@ -140,7 +140,7 @@ spec('a caller whose application is killed while it rings', { deadlineMs: 15_000
     }
   });
 
-  it('is answered by the application that comes a second later', async (t) => {
+  it('is answered by an application that connects shortly afterwards', async (t) => {
     const { first, call, invite } = await ring(t, { ring: true });
     await first.kill();
     const second = await startHolder(t);
@@ -150,7 +150,7 @@ spec('a caller whose application is killed while it rings', { deadlineMs: 15_000
     await second.kill();
   });
 
-  it('gets a final answer within about two seconds when none comes', async (t) => {
+  it('gets a final response within about two seconds if no application connects', async (t) => {
     const { first, call, invite } = await ring(t, { ring: true });
     await first.kill();
     const killedMs = performance.now();
@@ -163,7 +163,7 @@ spec('a caller whose application is killed while it rings', { deadlineMs: 15_000
   });
 });
 
-/** One more call; when it is answered after all, it is ended at once. */
+/** Places one call and returns whether it was rejected with 503. An answered call is hung up immediately. */
 async function isRefused(peer: RawSipPeer): Promise<boolean> {
   const call = startCall(peer);
   const invite = call.invite();
@@ -178,8 +178,8 @@ async function isRefused(peer: RawSipPeer): Promise<boolean> {
   return false;
 }
 
-spec('an engine that is told to end', { deadlineMs: 15_000 }, (it) => {
-  it('refuses new calls with 503, keeps those that stand, and ends with the last one', async (t) => {
+spec('graceful engine shutdown', { deadlineMs: 15_000 }, (it) => {
+  it('rejects new calls with 503, keeps established calls and exits after the last one', async (t) => {
     engine = await EngineProcess.start();
     t.defer(() => engine.stop());
     await startHolder(t);
@@ -187,21 +187,21 @@ spec('an engine that is told to end', { deadlineMs: 15_000 }, (it) => {
     const call = startCall(peer);
     await call.establish();
     engine.signal('SIGTERM');
-    await waitFor('a new call is refused', () => isRefused(peer));
+    await waitFor('a new call is rejected', () => isRefused(peer));
     await reinvite(call);
     await call.exchange('BYE', 200);
     assert.is(await engine.ended(), '0');
   });
 });
 
-spec('an engine that is restarted by order', { deadlineMs: 20_000 }, (it) => {
-  it('leaves who rings to the next one, which has him answered', async (t) => {
+spec('planned engine restart', { deadlineMs: 20_000 }, (it) => {
+  it('leaves a ringing call to the next engine process, which gets it answered', async (t) => {
     const storePort = String(await findFreePort());
     const words = ['--port', storePort, '--bind', '127.0.0.1', '127.0.0.2', '--save', '', '--dir', tmpdir()];
     const store = new LineProcess({ command: ['redis-server', ...words] });
     t.defer(() => store.kill());
     const config = {
-      // Nobody asks for what a partner has.
+      // This test does not use the partner's live state.
       continuity: { own: `127.0.0.1:${storePort}`, partner: `127.0.0.2:${storePort}` },
       serviceAddresses: [{ id: 'a', address: '127.0.0.1' }],
       pendingInviteMs: 10_000,

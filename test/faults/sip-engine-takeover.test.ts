@@ -1,6 +1,6 @@
 /**
- * A node dies with 500 calls up; its partner gets the address and goes on with every one of them (continuity.md rules
- * 10 to 13). The time in which the death is noticed is not part of it: the test moves the address itself.
+ * A node fails with 500 established calls; its partner takes over the service address and continues all of them
+ * (continuity.md rules 10 to 13). Failure detection time is not measured: the test moves the address itself.
  */
 import { inspect } from 'node:util';
 import { SERVICE_ADDRESSES } from '../support/box/test-box.js';
@@ -10,21 +10,21 @@ import { assert, spec } from '../support/spec.js';
 
 const CALLS = 500;
 const WARM_UP_CALLS = 100;
-/** No matter of seconds, on a machine that does much else; the bar of 100 ms is for the bench sip-takeover. */
+/** A loose limit that holds on a busy machine. The sip-takeover benchmark checks the performance target of 100 ms. */
 const IMPORT_MS_MAX = 1_000;
-/** From the death, without the time in which it is noticed. */
+/** Measured from the node failure, excluding detection time. */
 const FIRST_EXCHANGE_MS_MAX = 3_000;
 
 let lab: TakeoverLab;
 
-function say(figure: string, ms: number): void {
+function printTiming(figure: string, ms: number): void {
   process.stdout.write(`  ${figure}: ${String(Math.round(ms))} ms\n`);
 }
 
-spec('the calls of a node that has died', { deadlineMs: 60_000 }, (it, before) => {
+spec('takeover of 500 calls after a node failure', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
     lab = await TakeoverLab.open(t);
-    // Both nodes take calls: no node that takes over has never seen one.
+    // Warm up the partner: in production both nodes serve calls, so a takeover never starts on a cold process.
     const warmUp = await lab.phones.do('pass', { count: WARM_UP_CALLS, engine: lab.at('b') });
     assert.is(warmUp.done, WARM_UP_CALLS);
     const { done, failures } = await lab.phones.do('establish', { count: CALLS, engine: lab.at('a') });
@@ -32,32 +32,32 @@ spec('the calls of a node that has died', { deadlineMs: 60_000 }, (it, before) =
     await lab.waitForDialogs('b', 'a', CALLS);
   });
 
-  it('are on the partner soon after it gets the address, and its application has them', async () => {
+  it('imports the dialogs promptly after the address moves, and the application adopts them', async () => {
     await lab.kill('a');
-    const deathMs = performance.now();
+    const failureMs = performance.now();
     await lab.addAddress('b', SERVICE_ADDRESSES.a);
     const ownedMs = performance.now();
     const report = (await lab.takeOver('b', 'a', 2)) as { readonly dialogs: number };
     const importMs = performance.now() - ownedMs;
     const adopted = await lab.node('b').application.do('adopt');
     await lab.phones.do('first');
-    const exchangeMs = performance.now() - deathMs;
-    say('takeoverImportMs', importMs);
-    say('takeoverFirstExchangeMs', exchangeMs);
+    const exchangeMs = performance.now() - failureMs;
+    printTiming('takeoverImportMs', importMs);
+    printTiming('takeoverFirstExchangeMs', exchangeMs);
     assert.is(report.dialogs, CALLS, inspect(report));
     assert.equal(adopted, { adopted: CALLS });
     assert.ok(importMs <= scaledMs(IMPORT_MS_MAX), `${inspect(report)} in ${String(importMs)} ms`);
     assert.ok(exchangeMs <= scaledMs(FIRST_EXCHANGE_MS_MAX), `${String(exchangeMs)} ms`);
   });
 
-  it('answer OPTIONS and re-INVITE of the phones, 500 of 500', async () => {
+  it("answers the phones' OPTIONS and re-INVITE in all 500 calls", async () => {
     for (const what of ['OPTIONS', 'reinvite']) {
       const { done, failures } = await lab.phones.do('exchange', { what });
       assert.equal([what, done, failures.slice(0, 3)], [what, CALLS, []]);
     }
   });
 
-  it('take OPTIONS and re-INVITE of the application to the phones, 500 of 500', async () => {
+  it("sends the application's OPTIONS and re-INVITE in all 500 calls", async () => {
     const { application } = lab.node('b');
     for (const [what, method] of [
       ['options', 'OPTIONS'],
@@ -70,7 +70,7 @@ spec('the calls of a node that has died', { deadlineMs: 60_000 }, (it, before) =
     }
   });
 
-  it('end by BYE from either side, half of them each', async () => {
+  it('ends half of the calls with a BYE from each side', async () => {
     const half = CALLS / 2;
     const { done, failures } = await lab.phones.do('exchange', { what: 'BYE', from: 0, to: half });
     assert.equal([done, failures.slice(0, 3)], [half, []]);

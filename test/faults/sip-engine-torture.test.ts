@@ -1,6 +1,7 @@
 /**
- * The messages of RFC 4475 and RFC 5118 at the door of a running engine, over UDP and TCP. No application is there: what
- * is accepted is answered 503 (or 481 within a dialog), so that a 400 tells it from what is refused.
+ * Sends the torture messages of RFC 4475 and RFC 5118 to a running engine over UDP and TCP. No application is
+ * connected, so an accepted request gets 503 (or 481 in a dialog) and can be distinguished from a rejected one, which
+ * gets 400.
  */
 import { EngineProcess } from '../support/sip/engine-process.js';
 import { RawDialog } from '../support/sip/raw-dialog.js';
@@ -11,16 +12,21 @@ import { RFC5118 } from '../support/sip-corpus/rfc5118.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-/** Where a response goes that names no port in its Via (RFC 3261 18.2.2). */
+/** The default port for a response whose Via names none (RFC 3261 18.2.2). */
 const SIP_PORT = 5060;
-/** Responses and what is dropped: time in which an answer would have come. */
+/**
+ * How long to wait before concluding that a message was not answered, as expected for responses and discarded messages.
+ */
 const SILENCE_MS = 300;
-/** Their Via names a port of its own: over UDP the answer goes there. */
+/** Messages whose Via names another port, to which the UDP response is sent. */
 const ANSWERED_ELSEWHERE = new Set(['quotbal', 'mpart01', 'mult-ip-in-header', 'ipv4-mapped-ipv6']);
 
 let engine: EngineProcess;
 
-/** What may come back: statuses, or the empty set for silence; undefined where the RFC leaves it open. */
+/**
+ * Returns the permitted statuses (an empty set means no response), 'accepted' if the message must be accepted, or
+ * 'anything' if the RFC leaves the outcome open.
+ */
 function allowedStatuses({
   prescribed,
   bytes,
@@ -32,7 +38,10 @@ function allowedStatuses({
   return isOpen ? 'anything' : new Set([...prescribed.matchAll(/\d{3}/g)].map(([digits]) => Number(digits)));
 }
 
-/** The body is as long as it says, or it says nothing: only then does a stream know where it ends. */
+/**
+ * Returns whether Content-Length is present and matches the body, which a stream transport needs to find the end of the
+ * message.
+ */
 function isWholeOnStream({ bytes }: CorpusMessage): boolean {
   const text = bytes.toString('latin1');
   const end = text.indexOf('\r\n\r\n');
@@ -41,8 +50,8 @@ function isWholeOnStream({ bytes }: CorpusMessage): boolean {
 }
 
 /**
- * Many of them have one branch, some of these one host besides: to a server they are retransmissions of one another,
- * over whichever transport they come.
+ * Makes the Via branch unique. Many corpus messages share a branch, and some also a host, so a server would treat them
+ * as retransmissions of one another on any transport.
  */
 function withOwnBranch(bytes: Buffer, suffix: string): Buffer {
   const text = bytes.toString('latin1').replaceAll(/branch=z9hG4bK(kdjuw|as3-111)/g, `$&${suffix}`);
@@ -50,7 +59,8 @@ function withOwnBranch(bytes: Buffer, suffix: string): Buffer {
 }
 
 async function send(t: TestContext, message: CorpusMessage, index: number, protocol: PeerProtocol) {
-  // One source for each, so that no message is taken for another one's retransmission, and answers are told apart.
+  // Use a separate source address per message, so that none looks like a retransmission and responses can be
+  // attributed.
   const address = `127.0.${protocol === 'udp' ? '1' : '2'}.${String(index + 1)}`;
   const peer = await RawSipPeer.open({
     protocol,
@@ -62,8 +72,11 @@ async function send(t: TestContext, message: CorpusMessage, index: number, proto
   return peer;
 }
 
-/** @returns a sentence when it was not answered as it should be */
-async function judge(message: CorpusMessage, peer: RawSipPeer): Promise<string | undefined> {
+/**
+ * Checks the engine's response to a message.
+ * @returns A description of the mismatch, or undefined if the response is permitted.
+ */
+async function findMismatch(message: CorpusMessage, peer: RawSipPeer): Promise<string | undefined> {
   const allowed = allowedStatuses(message);
   if (allowed === 'anything') return undefined;
   const isSilent = allowed !== 'accepted' && allowed.size === 0;
@@ -92,7 +105,7 @@ async function assertAlive(t: TestContext, protocol: PeerProtocol): Promise<void
   assert.is(engine.exit, undefined);
 }
 
-async function torment(
+async function checkMessages(
   t: TestContext,
   messages: readonly CorpusMessage[],
   protocol: PeerProtocol,
@@ -103,7 +116,9 @@ async function torment(
   const answerable = judged.filter(({ message }) =>
     protocol === 'udp' ? !ANSWERED_ELSEWHERE.has(message.name) : isWholeOnStream(message),
   );
-  const results = await Promise.allSettled(answerable.map(({ message, peer }) => judge(message, peer)));
+  const results = await Promise.allSettled(
+    answerable.map(({ message, peer }) => findMismatch(message, peer)),
+  );
   const wrong = results.map((one) => (one.status === 'rejected' ? String(one.reason) : one.value));
   assert.equal(
     wrong.filter((sentence) => sentence !== undefined),
@@ -113,26 +128,26 @@ async function torment(
 }
 
 for (const protocol of ['udp', 'tcp'] as const) {
-  // An engine of its own: a request that comes over both is a retransmission.
+  // Use a separate engine per transport: the same request on both would count as a retransmission.
   spec(`torture messages over ${protocol}`, { deadlineMs: 20_000 }, (it, before) => {
     before((t) => startEngine(t));
-    it('of RFC 4475 are answered as it says', (t) => torment(t, RFC4475, protocol));
-    it('of RFC 5118 are answered as it says', (t) => torment(t, RFC5118, protocol));
+    it('answers the RFC 4475 messages as specified', (t) => checkMessages(t, RFC4475, protocol));
+    it('answers the RFC 5118 messages as specified', (t) => checkMessages(t, RFC5118, protocol));
   });
 }
 
-spec('torture messages in pieces', { deadlineMs: 20_000 }, (it, before) => {
+spec('fragmented and truncated torture messages', { deadlineMs: 20_000 }, (it, before) => {
   before((t) => startEngine(t));
 
-  it('sent in pieces of one byte over TCP are answered the same', async (t) => {
+  it('answers a message that arrives one byte at a time over TCP', async (t) => {
     const message = RFC4475.find(({ name }) => name === 'longreq')!;
     const peer = await RawSipPeer.open({ protocol: 'tcp' });
     t.defer(() => peer.close());
     for (const byte of message.bytes) peer.send(Buffer.of(byte), engine.at('tcp'));
-    assert.is(await judge(message, peer), undefined);
+    assert.is(await findMismatch(message, peer), undefined);
   });
 
-  it('cut off at every length are survived over UDP', async (t) => {
+  it('survives a message truncated at many lengths over UDP', async (t) => {
     const peer = await RawSipPeer.open();
     t.defer(() => peer.close());
     const message = RFC4475.find(({ name }) => name === 'wsinv')!;

@@ -1,6 +1,7 @@
 /**
- * The long runs over the messages of the SIP engine: random ones against the contract, and chosen ones against the
- * clock. One SIP thread serves all calls: an input that costs a second stops every call for a second.
+ * Long-running tests of the SIP engine's message handling: random inputs are checked against the parser contract, and
+ * crafted inputs against a CPU budget. One SIP thread serves all calls, so an input that costs a second stalls every
+ * call for a second.
  */
 import { canonicalText } from '../../appliance/sip-engine/message/canonical-text.js';
 import { checkMalformed, checkMessage } from '../../appliance/sip-engine/message/check-message.js';
@@ -15,7 +16,7 @@ import { assert, spec } from '../support/spec.js';
 
 const INPUTS = 100_000;
 const DATAGRAM_BYTES_MAX = 65_535;
-/** For one input, engine and drachtio-srf together, on a machine that is not busy. */
+/** CPU budget for one input, engine and drachtio-srf together, on an idle machine. */
 const CPU_MS_MAX = 50;
 
 const LINES = [
@@ -37,14 +38,14 @@ interface Cost {
   readonly applicationMs: number;
 }
 
-/** A request in which the lines of that name are replaced; cut where a datagram ends. */
+/** Builds an INVITE with the named header replaced by `lines`, truncated to the maximum datagram size. */
 function requestWith(name: string, lines: readonly string[], body = ''): Buffer {
   const others = LINES.filter((line) => !line.startsWith(`${name}:`));
   const text = ['INVITE sip:c@d SIP/2.0', ...lines, ...others, '', body].join('\r\n');
   return Buffer.from(text.slice(0, DATAGRAM_BYTES_MAX), 'latin1');
 }
 
-/** What a header of that name may begin with, so that the repeated piece is reached. */
+/** Prefixes for each header family that lead the parser to the repeated token. */
 const BEGINNINGS: Readonly<Record<string, readonly string[]>> = {
   via: ['SIP/2.0/UDP h', 'SIP/2.0/UDP h;branch=', 'SIP/2.0/UDP h;a="'],
   address: ['<sip:a@b>', '<sip:', 'sip:a@b', '"', '"" <sip:a@b>;x="', 'x ', '<sip:a@b;x'],
@@ -68,7 +69,9 @@ function repeatedTo(piece: string, bytes: number): string {
   return piece.repeat(Math.max(1, Math.floor(bytes / piece.length)));
 }
 
-/** One header as long as a datagram, and some that are as long as the check allows. */
+/**
+ * Builds worst-case inputs for one header: a single line that fills a datagram, and lines as long as validation allows.
+ */
 function costlyHeaders(name: string, form: string): Costly[] {
   const family = familyOf(form);
   const found: Costly[] = [];
@@ -123,7 +126,7 @@ function manyParams(bytes: number): string {
   return text;
 }
 
-/** Processor time of this process, in milliseconds. */
+/** CPU time used by this process, in milliseconds. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
@@ -142,7 +145,7 @@ function costOf(bytes: Buffer): Cost {
   return { engineMs, applicationMs: cpuMs() - startMs - engineMs };
 }
 
-/** The best of three: the two others were disturbed, by the collector or by a neighbour. */
+/** Takes the best of up to three runs, to exclude noise from garbage collection and other processes. */
 function leastCostOf(bytes: Buffer): Cost {
   let least = costOf(bytes);
   for (let round = 0; round < 2 && least.engineMs + least.applicationMs > 1; round += 1) {
@@ -165,8 +168,8 @@ function worstOf(inputs: readonly Costly[]): { readonly what: string; readonly c
   return worst;
 }
 
-spec('messages from anybody, for long', { deadlineMs: 240_000 }, (it) => {
-  it('whatever is done to a message, nothing throws, and who reads it reads the same', (t) => {
+spec('SIP message fuzzing (long run)', { deadlineMs: 240_000 }, (it) => {
+  it('never throws on a mutated message, and every reader parses it identically', (t) => {
     const startMs = cpuMs();
     const counts = fuzz(INPUTS, t.rng);
     const eachUs = ((cpuMs() - startMs) * 1000) / INPUTS;
@@ -174,7 +177,7 @@ spec('messages from anybody, for long', { deadlineMs: 240_000 }, (it) => {
     assert.ok(counts.good > INPUTS / 8, JSON.stringify(counts));
   });
 
-  it(`no input of a datagram takes more than ${String(CPU_MS_MAX)} ms of CPU`, () => {
+  it(`processes any datagram within ${String(CPU_MS_MAX)} ms of CPU time`, () => {
     const headers = Object.values(HEADER).flatMap(({ name, form }) => [worstOf(costlyHeaders(name, form))]);
     const worsts = [...headers, worstOf(costlyOthers())];
     worsts.sort((a, b) => b.cost.engineMs + b.cost.applicationMs - a.cost.engineMs - a.cost.applicationMs);

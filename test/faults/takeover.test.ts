@@ -1,4 +1,6 @@
-/** A node dies with calls in every state: its partner goes on with each of them, and nobody has to do anything. */
+/**
+ * Kills a node that has calls in every state. Its partner must take over each call without any action by the parties.
+ */
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, spec } from '../support/spec.js';
@@ -14,12 +16,12 @@ interface Waiting {
   readonly arrivedWallMs: number;
 }
 
-interface SeatFact {
+interface SeatStatus {
   readonly extension: string;
   readonly state: string;
 }
 
-spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
+spec('takeover after a node failure', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
   let urgent: Phone;
   let talking: Phone;
@@ -55,13 +57,13 @@ spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
 
   async function answer(phone: Phone, patient: string): Promise<string> {
     const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, `${phone.extension} rings`);
-    await lab.phones.order({ do: 'answer', call: id });
-    await lab.talk(carrier(patient), party(phone, id));
+    await lab.phones.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(carrier(patient), party(phone, id));
     return id;
   }
 
-  it('has calls that talk, are on hold, wait and ring', async () => {
-    // Roll-over counters of SRTP stand at 1 when the node dies: a copy that begins anew decrypts nothing.
+  it('sets up connected, held, queued and ringing calls', async () => {
+    // The SRTP rollover counters are at 1 when the node fails, so a replica that restarted them could not decrypt.
     sealed = await lab.plugIn('8012', { isSecure: true, firstSequence: 65_500 });
     await lab.logIn(sealed, '1012');
     ids.sealed = await dial(COMPLAINTS, 6);
@@ -71,7 +73,7 @@ spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
     await lab.logIn(holding, '1006');
     ids.hold = await dial(MAIN, 2);
     ids.holdSeat = await answer(holding, ids.hold);
-    await lab.phones.order({ do: 'hold', call: ids.holdSeat, isHolding: true });
+    await lab.phones.command({ do: 'hold', call: ids.holdSeat, isHolding: true });
     await lab.hears(lab.trunk, 'carrier', ids.hold, 'music');
     ids.first = await dial(MAIN, 3);
     await lab.hears(lab.trunk, 'carrier', ids.first, 'music');
@@ -79,15 +81,15 @@ spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
     await lab.hears(lab.trunk, 'carrier', ids.second, 'music');
     ids.emergency = await dial(EMERGENCY, 5);
     await lab.until(lab.phones, urgent.extension, undefined, rings, 'the emergency seat rings');
-    queued = await lab.ask<readonly Waiting[]>('a', 'queue');
+    queued = await lab.request<readonly Waiting[]>('a', 'queue');
     assert.is(queued.length, 3);
   });
 
-  it('leaves them to its partner: who talks hears the other, who waits has his place and music', async () => {
+  it('preserves two-way audio, queue positions and music on hold', async () => {
     await box.kill('a');
-    await lab.talk(carrier(ids.talk), party(talking, ids.talkSeat));
+    await lab.waitForTwoWayAudio(carrier(ids.talk), party(talking, ids.talkSeat));
     const now = await waitFor('b has the queue', async () => {
-      const entries = await lab.ask<readonly Waiting[]>('b', 'queue');
+      const entries = await lab.request<readonly Waiting[]>('b', 'queue');
       return entries.length === 3 ? entries : notYet(entries);
     });
     const clocks = (some: readonly Waiting[]): readonly Waiting[] =>
@@ -98,13 +100,13 @@ spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
     for (const id of [ids.hold, ids.first, ids.second]) await lab.hears(lab.trunk, 'carrier', id, 'music');
   });
 
-  it('leaves them a call that only one party encrypts: both hear each other', async () => {
-    await lab.talk(carrier(ids.sealed), party(sealed, ids.sealedSeat));
-    await lab.phones.order({ do: 'hangUp', call: ids.sealedSeat });
-    await lab.until(lab.trunk, 'carrier', ids.sealed, isOver, 'the patient hears that it is over');
+  it('preserves two-way audio between an SRTP party and an RTP party', async () => {
+    await lab.waitForTwoWayAudio(carrier(ids.sealed), party(sealed, ids.sealedSeat));
+    await lab.phones.command({ do: 'hangUp', call: ids.sealedSeat });
+    await lab.until(lab.trunk, 'carrier', ids.sealed, isOver, 'the call ends for the patient');
   });
 
-  it('the emergency rings again and is answered', async () => {
+  it('rings again for the emergency call and connects it', async () => {
     const { id } = await lab.until(
       lab.phones,
       urgent.extension,
@@ -112,41 +114,41 @@ spec('a node that dies with calls', { deadlineMs: 120_000 }, (it, before) => {
       rings,
       'the emergency seat rings',
     );
-    await lab.phones.order({ do: 'answer', call: id });
-    await lab.talk(carrier(ids.emergency), party(urgent, id));
+    await lab.phones.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(carrier(ids.emergency), party(urgent, id));
   });
 
-  it('a call on hold is taken back, a talk is put on hold, transferred and ended, as ever', async () => {
-    await lab.phones.order({ do: 'hold', call: ids.holdSeat, isHolding: false });
-    await lab.talk(carrier(ids.hold), party(holding, ids.holdSeat));
-    await lab.phones.order({ do: 'hold', call: ids.talkSeat, isHolding: true });
+  it('can resume, hold and end the adopted calls', async () => {
+    await lab.phones.command({ do: 'hold', call: ids.holdSeat, isHolding: false });
+    await lab.waitForTwoWayAudio(carrier(ids.hold), party(holding, ids.holdSeat));
+    await lab.phones.command({ do: 'hold', call: ids.talkSeat, isHolding: true });
     await lab.hears(lab.trunk, 'carrier', ids.talk, 'music');
-    await lab.phones.order({ do: 'hold', call: ids.talkSeat, isHolding: false });
-    await lab.talk(carrier(ids.talk), party(talking, ids.talkSeat));
-    await lab.phones.order({ do: 'hangUp', call: ids.talkSeat });
-    await lab.until(lab.trunk, 'carrier', ids.talk, isOver, 'the patient hears that it is over');
-    await waitFor('the seat writes up the call', async () => {
-      const seats = await lab.ask<readonly SeatFact[]>('b', 'seats');
+    await lab.phones.command({ do: 'hold', call: ids.talkSeat, isHolding: false });
+    await lab.waitForTwoWayAudio(carrier(ids.talk), party(talking, ids.talkSeat));
+    await lab.phones.command({ do: 'hangUp', call: ids.talkSeat });
+    await lab.until(lab.trunk, 'carrier', ids.talk, isOver, 'the call ends for the patient');
+    await waitFor('the seat is in wrap-up', async () => {
+      const seats = await lab.request<readonly SeatStatus[]>('b', 'seats');
       const seat = seats.find(({ extension }) => extension === talking.extension);
       return seat?.state === 'wrapUp' || notYet(seat);
     });
   });
 
-  it('who waited is served in the old order', async () => {
+  it('serves the queued callers in their original order', async () => {
     await lab.dialCode(talking, '*13');
     const served = await answer(talking, ids.first);
-    await lab.trunk.order({ do: 'hangUp', call: ids.first });
-    await lab.until(lab.phones, talking.extension, served, isOver, 'the seat hears of it');
+    await lab.trunk.command({ do: 'hangUp', call: ids.first });
+    await lab.until(lab.phones, talking.extension, served, isOver, 'the call ends at the seat');
     await lab.dialCode(talking, '*13');
     await answer(talking, ids.second);
   });
 
-  it('each of the calls has one record', async () => {
-    for (const { id } of await lab.trunk.allCalls()) await lab.trunk.order({ do: 'hangUp', call: id });
-    await lab.isQuiet('b');
+  it('leaves one CDR per call', async () => {
+    for (const { id } of await lab.trunk.allCalls()) await lab.trunk.command({ do: 'hangUp', call: id });
+    await lab.waitUntilIdle('b');
     const sql = "SELECT caller, end_reason FROM calls WHERE caller LIKE '%1380013700%' ORDER BY caller";
     const rows = await waitFor(
-      'the records are closed',
+      'the CDRs are closed',
       async () => {
         const found = await lab.query(sql, 'b');
         return (

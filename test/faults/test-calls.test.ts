@@ -1,4 +1,4 @@
-/** Calls by which the house tries the way of its emergencies from outside. */
+/** Tests the test calls with which Wardline verifies that its emergency numbers are reachable from the PSTN. */
 import { CallLab, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox } from '../support/box/test-box.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
@@ -6,7 +6,7 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const NUMBER = '+861065129120';
-const HOUSE = '01065129000';
+const HOSPITAL_NUMBER = '01065129000';
 
 interface Tested {
   readonly number: string;
@@ -23,26 +23,26 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
   before(async (t) => {
     lab = await CallLab.start(t, box);
     await lab.openCarrier({ policy: { kind: 'return' } });
-    // Brings calls back at the other node.
+    // This carrier returns calls to the other node.
     await lab.openCarrier({ agent: 'backup', user: 'backup', port: 5070, policy: { kind: 'return' } }, 'b');
     urgent = await lab.plugIn('8001');
     await lab.logIn(urgent, '1001');
   });
 
   const test = (trunk: string, node: 'a' | 'b' = 'a'): Promise<Tested> =>
-    lab.ask<Tested>(node, 'runTestCall', { number: NUMBER, trunk });
+    lab.request<Tested>(node, 'runTestCall', { number: NUMBER, trunk });
 
   async function nothingIsLeft(node: 'a' | 'b' = 'a'): Promise<void> {
-    await lab.isQuiet(node);
+    await lab.waitUntilIdle(node);
     assert.equal(
       await lab.phones.calls(urgent.extension).then((calls) => calls.filter(({ isIncoming }) => isIncoming)),
       [],
     );
   }
 
-  it('are there for each emergency number that can be called from outside, over each trunk', async () => {
-    const { isOn, tests } = await lab.ask<{ isOn: boolean; tests: readonly Tested[] }>('a', 'testCalls');
-    assert.is(isOn, false, 'the clock leaves the box of a test alone');
+  it('exist for each external emergency number on each trunk', async () => {
+    const { isOn, tests } = await lab.request<{ isOn: boolean; tests: readonly Tested[] }>('a', 'testCalls');
+    assert.is(isOn, false, 'scheduled test calls are disabled in tests');
     assert.equal(
       tests.map(({ number, trunkId }) => [number, trunkId]),
       [
@@ -50,20 +50,20 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
         [NUMBER, 'backup'],
       ],
     );
-    await assertRejects(lab.ask('a', 'runTestCall', { number: '120', trunk: 'main' }), /number/);
+    await assertRejects(lab.request('a', 'runTestCall', { number: '120', trunk: 'main' }), /number/);
   });
 
-  it('go out and come back, at either node, and are heard both ways; no seat rings', async () => {
+  it('loop back to either node with two-way audio and ring no seat', async () => {
     for (const trunk of ['main', 'backup']) assert.equal([trunk, (await test(trunk)).outcome], [trunk, 'ok']);
     assert.is((await test('main', 'b')).outcome, 'ok');
     await nothingIsLeft();
     const [row = []] = await lab.query('SELECT count(*) FROM calls');
-    assert.is(Number(row[0]), 0, 'no patient has called');
+    assert.is(Number(row[0]), 0, 'test calls create no CDR');
   });
 
-  it('say what is wrong: nobody answers, it does not come back, it is silent in one direction', async () => {
+  it('report whether the call was unanswered, did not return or had one-way audio', async () => {
     const carrier = (policy: object): Promise<unknown> =>
-      lab.trunk.order({ do: 'policy', agent: 'carrier', policy } as never);
+      lab.trunk.command({ do: 'policy', agent: 'carrier', policy } as never);
     await carrier({ kind: 'refuse', status: 503 });
     const refused = await test('main');
     assert.equal([refused.outcome, refused.status, refused.failuresInARow], ['notAnswered', 503, 1]);
@@ -80,11 +80,11 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
     await nothingIsLeft();
   });
 
-  it('take nothing from an emergency that comes meanwhile, whatever number it shows', async (t) => {
-    await lab.trunk.order({ do: 'policy', agent: 'carrier', policy: { kind: 'answer', afterMs: 0 } });
-    t.defer(() => lab.calm([urgent]));
+  it("do not capture a real emergency call, even one that shows the hospital's number", async (t) => {
+    await lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'answer', afterMs: 0 } });
+    t.defer(() => lab.reset([urgent]));
     const tested = test('main');
-    const patient = await lab.trunk.call('carrier', '01065129120', HOUSE);
+    const patient = await lab.trunk.call('carrier', '01065129120', HOSPITAL_NUMBER);
     const { id } = await lab.until(
       lab.phones,
       urgent.extension,
@@ -93,26 +93,29 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
       'the emergency seat rings',
       10_000,
     );
-    await lab.phones.order({ do: 'answer', call: id });
-    await lab.talk([lab.trunk, 'carrier', patient, 900], [lab.phones, urgent.extension, id, urgent.hz]);
+    await lab.phones.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(
+      [lab.trunk, 'carrier', patient, 900],
+      [lab.phones, urgent.extension, id, urgent.hz],
+    );
     assert.not.equal((await tested).outcome, 'ok');
   });
 
-  it('that are under way when their node dies are ended by the partner, ring no seat, and are made there', async () => {
-    // Deaf, so that it lasts.
+  it('are ended by the partner without ringing a seat when their node fails, and then run on the partner', async () => {
+    // One-way audio keeps the test call in progress.
     const policy = { kind: 'return', deafness: 'toCaller' } as const;
-    await lab.trunk.order({ do: 'policy', agent: 'carrier', policy });
+    await lab.trunk.command({ do: 'policy', agent: 'carrier', policy });
     const tested = test('main').catch(() => undefined);
     const areAll = (progress: string) => async () => {
       const calls = (await lab.trunk.calls('carrier')).map((call) => call.progress);
       return (calls.length === 2 && calls.every((one) => one === progress)) || notYet(calls);
     };
-    await waitFor('it has gone out and come back', areAll('up'));
+    await waitFor('the test call has looped back', areAll('up'));
     await box.kill('a');
-    assert.is(await tested, undefined, 'it was not over yet');
-    await waitFor('both of its lines are free', areAll('over'));
+    assert.is(await tested, undefined, 'the test call was still in progress');
+    await waitFor('both legs have ended', areAll('over'));
     await nothingIsLeft('b');
-    await lab.trunk.order({ do: 'policy', agent: 'carrier', policy: { kind: 'return' } });
+    await lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'return' } });
     assert.is((await test('backup', 'b')).outcome, 'ok');
   });
 });

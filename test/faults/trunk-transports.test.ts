@@ -1,13 +1,13 @@
 /**
- * Carriers that speak SIP over TCP and TLS, all at one address: they call, are called, are heard both ways, and each is known
- * by its calls. One whose certificate nobody vouches for gets nothing.
+ * Tests TCP and TLS carriers that share one IP address: inbound and outbound calls, two-way audio, and attribution of
+ * each call to the right trunk. A carrier with an untrusted certificate must receive no calls.
  */
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
-import type { CallDocuments } from '../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '../support/box/test-box.js';
 import { parseExampleCalls } from '../support/example-calls.js';
@@ -21,7 +21,7 @@ const PATIENT = '13800138000';
 const MAIN = '01065129000';
 const ACCOUNT = { username: '861065129001', password: 'of the carrier' };
 
-/** By trunk. What is dialled outside leads to each by its area code. */
+/** Settings by trunk. Outbound calls are routed to each trunk by its area code. */
 const WAYS = {
   main: { transport: 'tcp', port: 5060, areaCode: '20' },
   second: { transport: 'tcp', port: 5070, areaCode: '21' },
@@ -32,7 +32,7 @@ const WAYS = {
 type TrunkId = keyof typeof WAYS;
 const TRUNK_IDS = Object.keys(WAYS) as TrunkId[];
 
-function documents(passwordFile: string): CallDocuments {
+function documents(passwordFile: string): CallConfigs {
   const site = parseSite(exampleSite());
   const example = parseExampleCalls(site, true);
   const outbound = TRUNK_IDS.map((id) => ({
@@ -104,9 +104,9 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
   const outside = (agent: string, id: string): Party => [lab.trunk, agent, id, CARRIER_HZ];
   const ours = (id: string): Party => [lab.phones, seat.extension, id, seat.hz];
 
-  /** As call control knows the only call that there is. */
+  /** Returns the trunk to which call control attributes the only active call. */
   async function trunkOfCall(): Promise<string | undefined> {
-    const [call] = await lab.ask<readonly { caller: { trunkId?: string } }[]>('a', 'calls');
+    const [call] = await lab.request<readonly { caller: { trunkId?: string } }[]>('a', 'calls');
     return call?.caller.trunkId;
   }
 
@@ -118,7 +118,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     return waitFor(
       `${trunkId} ${sentence}`,
       async () => {
-        const trunks = await lab.ask<readonly TrunkSeen[]>('a', 'trunks');
+        const trunks = await lab.request<readonly TrunkSeen[]>('a', 'trunks');
         return trunks.some((trunk) => trunk.trunkId === trunkId && fits(trunk)) || notYet(trunks);
       },
       { deadlineMs: 20_000 },
@@ -128,52 +128,52 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
   for (const agent of ['main', 'second', 'backup'] as const) {
     const name = `${agent}, over ${WAYS[agent].transport.toUpperCase()},`;
 
-    it(`${name} brings a patient, who is put on hold and hangs up`, async (t) => {
-      t.defer(() => lab.calm([seat]));
+    it(`${name} delivers an inbound call that is held, resumed and ended`, async (t) => {
+      t.defer(() => lab.reset([seat]));
       const patient = await lab.trunk.call(agent, MAIN, PATIENT);
       const { id } = await lab.until(lab.phones, seat.extension, undefined, rings, 'the seat rings');
       assert.is(await trunkOfCall(), agent);
-      await lab.phones.order({ do: 'answer', call: id });
-      await lab.talk(outside(agent, patient), ours(id));
-      assert.is(await lab.phones.order({ do: 'hold', call: id, isHolding: true }), 200);
+      await lab.phones.command({ do: 'answer', call: id });
+      await lab.waitForTwoWayAudio(outside(agent, patient), ours(id));
+      assert.is(await lab.phones.command({ do: 'hold', call: id, isHolding: true }), 200);
       await lab.hears(lab.trunk, agent, patient, 'music');
-      assert.is(await lab.phones.order({ do: 'hold', call: id, isHolding: false }), 200);
-      await lab.talk(outside(agent, patient), ours(id));
-      await lab.trunk.order({ do: 'hangUp', call: patient });
-      await lab.until(lab.phones, seat.extension, id, isOver, 'the seat hears that it is over');
+      assert.is(await lab.phones.command({ do: 'hold', call: id, isHolding: false }), 200);
+      await lab.waitForTwoWayAudio(outside(agent, patient), ours(id));
+      await lab.trunk.command({ do: 'hangUp', call: patient });
+      await lab.until(lab.phones, seat.extension, id, isOver, 'the call ends at the seat');
     });
 
-    it(`${name} is called by a call-taker, and puts him on hold`, async (t) => {
-      t.defer(() => lab.calm([seat]));
+    it(`${name} receives an agent's outbound call and puts it on hold`, async (t) => {
+      t.defer(() => lab.reset([seat]));
       const id = await lab.phones.call(seat.extension, `0${WAYS[agent].areaCode}88880000`);
-      const there = await lab.until(lab.trunk, agent, undefined, rings, 'it rings outside');
-      await lab.trunk.order({ do: 'answer', call: there.id });
-      await lab.talk(ours(id), outside(agent, there.id));
-      assert.is(await lab.trunk.order({ do: 'hold', call: there.id, isHolding: true }), 200);
+      const there = await lab.until(lab.trunk, agent, undefined, rings, 'the external number rings');
+      await lab.trunk.command({ do: 'answer', call: there.id });
+      await lab.waitForTwoWayAudio(ours(id), outside(agent, there.id));
+      assert.is(await lab.trunk.command({ do: 'hold', call: there.id, isHolding: true }), 200);
       await lab.hears(lab.phones, seat.extension, id, 'music');
-      await lab.phones.order({ do: 'hangUp', call: id });
-      await lab.until(lab.trunk, agent, there.id, isOver, 'the other side hears that it is over');
+      await lab.phones.command({ do: 'hangUp', call: id });
+      await lab.until(lab.trunk, agent, there.id, isOver, 'the call ends at the carrier');
     });
 
-    it(`${name} is asked how it is, and answers`, async () => {
+    it(`${name} answers OPTIONS probes`, async () => {
       await untilSeen(agent, 'is up', ({ isUp, lastStatus }) => isUp === true && lastStatus === 200);
     });
   }
 
-  it('one that loses its connection has a patient who waited called back, before who has called since', async (t) => {
-    t.defer(() => lab.calm([seat]));
+  it("call back a queued patient ahead of later callers when the carrier's connection is lost", async (t) => {
+    t.defer(() => lab.reset([seat]));
     await lab.dialCode(seat, '*14');
     const patient = await lab.trunk.call('main', MAIN, PATIENT);
     await lab.hears(lab.trunk, 'main', patient, 'music');
-    const [before] = await lab.ask<readonly Waiting[]>('a', 'queue');
-    await lab.trunk.order({ do: 'close', agent: 'main' });
-    // It is there again, and knows nothing of the call.
+    const [before] = await lab.request<readonly Waiting[]>('a', 'queue');
+    await lab.trunk.command({ do: 'close', agent: 'main' });
+    // The carrier returns with no knowledge of the call.
     await openCarrier('main');
     const later = await lab.trunk.call('main', MAIN, '13900139000');
     const first = await waitFor(
-      'his place is kept',
+      'the queue entry has become a callback request',
       async () => {
-        const [one] = await lab.ask<readonly Waiting[]>('a', 'queue');
+        const [one] = await lab.request<readonly Waiting[]>('a', 'queue');
         return one?.callback === undefined ? notYet(one) : one;
       },
       { deadlineMs: 45_000 },
@@ -182,33 +182,33 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     assert.is(first.arrivedWallMs, before?.arrivedWallMs);
     await lab.dialCode(seat, '*13');
     const { id } = await lab.until(lab.phones, seat.extension, undefined, rings, 'the seat rings');
-    await lab.phones.order({ do: 'answer', call: id });
+    await lab.phones.command({ do: 'answer', call: id });
     const there = await lab.until(lab.trunk, 'main', undefined, rings, 'the patient is called');
-    await lab.trunk.order({ do: 'answer', call: there.id });
-    await lab.talk(ours(id), outside('main', there.id));
-    for (const call of [there.id, later]) await lab.trunk.order({ do: 'hangUp', call });
-    await lab.isQuiet();
+    await lab.trunk.command({ do: 'answer', call: there.id });
+    await lab.waitForTwoWayAudio(ours(id), outside('main', there.id));
+    for (const call of [there.id, later]) await lab.trunk.command({ do: 'hangUp', call });
+    await lab.waitUntilIdle();
   });
 
-  it('one at which the house is registered is known by the Contact that it calls', async (t) => {
-    t.defer(() => lab.calm([seat]));
+  it('attribute a call to a registering trunk by the Contact that it targets', async (t) => {
+    t.defer(() => lab.reset([seat]));
     await untilSeen('registered', 'has registered the house', ({ registrations }) =>
       registrations.some(({ isRegistered }) => isRegistered),
     );
     const to = `sip:${ACCOUNT.username}@${SERVICE_ADDRESSES.a}:5061;transport=tls`;
-    // Out of another socket of the same carrier.
+    // Send from another socket of the same carrier.
     const order = { agent: 'backup', to, dialled: MAIN, from: PATIENT };
-    const patient = (await lab.trunk.order({ do: 'call', ...order })) as string;
+    const patient = (await lab.trunk.command({ do: 'call', ...order })) as string;
     await lab.until(lab.phones, seat.extension, undefined, rings, 'the seat rings');
     assert.is(await trunkOfCall(), 'registered');
-    await lab.trunk.order({ do: 'hangUp', call: patient });
+    await lab.trunk.command({ do: 'hangUp', call: patient });
   });
 
-  it('one whose certificate nobody vouches for gets nothing, and the log says why', async (t) => {
-    t.defer(() => lab.calm([seat]));
+  it('receive no calls if their certificate is untrusted, and the reason is logged', async (t) => {
+    t.defer(() => lab.reset([seat]));
     await untilSeen('stranger', 'is down', ({ isUp, isUntrusted }) => isUp === false && isUntrusted);
     const id = await lab.phones.call(seat.extension, `0${WAYS.stranger.areaCode}88880000`);
-    await lab.until(lab.phones, seat.extension, id, isOver, 'the call is refused');
+    await lab.until(lab.phones, seat.extension, id, isOver, 'the call is rejected');
     assert.equal(await lab.trunk.calls('stranger'), []);
     const log = await readFile(`${test.box.stateFolder}/a/log/sip-engine.log`, 'utf8');
     const line = log.split('\n').find((one) => one.includes('its certificate is not trusted')) ?? '';
@@ -216,9 +216,9 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     assert.match(line, 'self-signed certificate');
   });
 
-  it('have one record of every call, closed', async () => {
-    // Of each of the three one call in and one out; then the patient who was lost, his call back, who called meanwhile, and one
-    // for each of the last two carriers.
+  it('leave one closed CDR for every call', async () => {
+    // One inbound and one outbound call for each of the three trunks; the lost call, its callback and the later caller;
+    // and one call for each of the last two carriers.
     await lab.closedRecords('', 11, 'a');
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Carriers: one that wants to be registered with, for each service address, before and after the death of its node; what
- * goes over which trunk when lines are short or nobody here answers an emergency.
+ * Tests trunks: registration of each service address with a carrier before and after a node failure, trunk selection
+ * when lines run out, and external routing of unanswered emergency calls.
  */
 import { chmod, writeFile } from 'node:fs/promises';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
@@ -31,14 +31,17 @@ interface Trunk {
 
 const PATIENT = '13800138000';
 const BACKUP_HZ = 850;
-/** One of them is kept for emergencies. */
+/** One of these lines is reserved for emergency calls. */
 const LINES = 3;
-/** One to a contact, two that wait, one that goes out, two emergencies; and one to each contact after a death. */
+/**
+ * Before the node failure: one call to a Contact, two queued, one outbound and two emergencies. After it: one call to
+ * each Contact.
+ */
 const CALLS = { before: 6, after: 2 };
 
 /**
- * The demonstration hospital, whose main carrier asks for a password and has few lines, while its backup wants numbers as
- * people dial them. Emergencies do not wait for long.
+ * The example hospital, modified: the main carrier requires a password and has few lines, the backup expects numbers in
+ * national format, and emergency calls escalate quickly.
  */
 function documents(passwordFile: string) {
   const site = parseSite(exampleSite());
@@ -55,7 +58,7 @@ function documents(passwordFile: string) {
   return { routing, telephony: parseTelephony(changed, { routing, site }) };
 }
 
-spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
+spec('trunks', { deadlineMs: 90_000 }, (it, before) => {
   let test: TestBox;
   let lab: CallLab;
   let seat: Phone;
@@ -67,19 +70,19 @@ spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
     test = makeTestBox({ calls: documents(`${folder}/carrier.password`) });
     const { box } = test;
     lab = await CallLab.start(t, box);
-    // Allows half of what is asked for, and less: it is registered with again every ten seconds.
+    // The carrier grants a shorter lifetime than requested, so the registration is refreshed every ten seconds.
     await lab.openCarrier({ subscriber: { username: USER, password: PASSWORD, expiresSeconds: 20 } });
     seat = await lab.plugIn('8005');
     await lab.logIn(seat, '1005');
   });
 
   const registrations = (): Promise<readonly CarrierRegistration[]> =>
-    lab.trunk.order({ do: 'registrations', agent: 'carrier' }) as Promise<readonly CarrierRegistration[]>;
+    lab.trunk.command({ do: 'registrations', agent: 'carrier' }) as Promise<readonly CarrierRegistration[]>;
   const areRegistered = (node: 'a' | 'b', homes: readonly string[]): Promise<unknown> =>
     waitFor(
       `${node} has registered ${homes.join(' and ')}`,
       async () => {
-        const trunks = await lab.ask<readonly Trunk[]>(node, 'trunks');
+        const trunks = await lab.request<readonly Trunk[]>(node, 'trunks');
         const main = trunks.find(({ trunkId }) => trunkId === 'main')?.registrations ?? [];
         const done = main.filter(({ isRegistered }) => isRegistered).map(({ home }) => home);
         return done.join() === homes.join() || notYet(main);
@@ -87,20 +90,23 @@ spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
       { deadlineMs: 15_000 },
     );
 
-  /** The carrier calls one of our contacts; what the patient dialled is in To. */
+  /** Calls one of the registered Contacts from the carrier, with the dialled number in the To header. */
   async function callContact(contact: string): Promise<void> {
     const order = { agent: 'carrier', to: contact, dialled: '01065129000', from: PATIENT };
-    const id = (await lab.trunk.order({ do: 'call', ...order })) as string;
+    const id = (await lab.trunk.command({ do: 'call', ...order })) as string;
     const { id: there, caller } = await lab.until(lab.phones, '8005', undefined, rings, 'the seat rings');
     assert.is(caller, PATIENT);
-    await lab.phones.order({ do: 'answer', call: there });
-    await lab.talk([lab.trunk, 'carrier', id, CARRIER_HZ], [lab.phones, '8005', there, seat.hz]);
-    await lab.trunk.order({ do: 'hangUp', call: id });
+    await lab.phones.command({ do: 'answer', call: there });
+    await lab.waitForTwoWayAudio(
+      [lab.trunk, 'carrier', id, CARRIER_HZ],
+      [lab.phones, '8005', there, seat.hz],
+    );
+    await lab.trunk.command({ do: 'hangUp', call: id });
     await lab.until(lab.phones, '8005', there, ({ progress }) => progress === 'over', 'the seat is free');
     await lab.dialCode(seat, '*13');
   }
 
-  it('that are registered with have both service addresses, each from its own, and is called by them', async () => {
+  it('register each service address from that address and receive calls on it', async () => {
     await areRegistered('a', ['a']);
     await areRegistered('b', ['b']);
     const all = await registrations();
@@ -110,8 +116,8 @@ spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
     await callContact(CONTACTS[0] ?? '');
   });
 
-  it('that are registered with are so again in time, under the same Call-ID with a higher number', async () => {
-    // A carrier that answers late on a busy machine is asked again with the same request (RFC 3261 17.1.2): that is one.
+  it('refresh a registration in time with the same Call-ID and a higher CSeq', async () => {
+    // On a busy machine the carrier answers late and the request is retransmitted (RFC 3261 17.1.2); count it once.
     const ofA = async (): Promise<readonly CarrierRegistration[]> => [
       ...new Map(
         (await registrations())
@@ -125,7 +131,7 @@ spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
     assert.ok(Number.parseInt(second?.cseq ?? '', 10) > Number.parseInt(first?.cseq ?? '', 10));
   });
 
-  it('have lines that are kept for emergencies: other calls are refused, or go over the backup', async () => {
+  it('reserve lines for emergencies and reject other calls or send them over the backup', async () => {
     await lab.openCarrier({ agent: 'backup', port: 5070, hz: BACKUP_HZ });
     await lab.dialCode(seat, '*14');
     const callIn = (dialled: string): Promise<string> => lab.trunk.call('carrier', dialled, PATIENT);
@@ -136,40 +142,43 @@ spec('carriers', { deadlineMs: 90_000 }, (it, before) => {
     );
     assert.is(status, 503);
     const outside = await lab.phones.call('8005', '01088880000');
-    const there = await lab.until(lab.trunk, 'backup', undefined, rings, 'the backup has the call');
+    const there = await lab.until(lab.trunk, 'backup', undefined, rings, 'the backup trunk rings');
     assert.equal([there.dialled, there.caller], ['01088880000', '01065129000']);
-    await lab.phones.order({ do: 'hangUp', call: outside });
+    await lab.phones.command({ do: 'hangUp', call: outside });
     const urgent = await callIn('01065129120');
     const isRinging = ({ progress }: CallReport): boolean => progress === 'ringing';
-    await lab.until(lab.trunk, 'carrier', urgent, isRinging, 'an emergency is not refused');
-    await lab.calm([seat]);
+    await lab.until(lab.trunk, 'carrier', urgent, isRinging, 'an emergency call is accepted');
+    await lab.reset([seat]);
   });
 
-  it('have an emergency that nobody here answers, by the number that its trunk wants', async () => {
+  it("carry an unanswered emergency call to the trunk's own emergency number", async () => {
     const urgentSeat = await lab.plugIn('8001');
     await lab.logIn(urgentSeat, '1001');
     const patient = await lab.trunk.call('carrier', '01065129120', PATIENT);
     for (const extension of ['8001', '8005'])
       await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
-    const outside = await lab.until(lab.trunk, 'backup', undefined, rings, 'the outside line rings');
+    const outside = await lab.until(lab.trunk, 'backup', undefined, rings, 'the external line rings');
     assert.equal([outside.dialled, outside.caller], ['999', PATIENT]);
-    await lab.trunk.order({ do: 'answer', call: outside.id });
-    await lab.talk([lab.trunk, 'carrier', patient, CARRIER_HZ], [lab.trunk, 'backup', outside.id, BACKUP_HZ]);
+    await lab.trunk.command({ do: 'answer', call: outside.id });
+    await lab.waitForTwoWayAudio(
+      [lab.trunk, 'carrier', patient, CARRIER_HZ],
+      [lab.trunk, 'backup', outside.id, BACKUP_HZ],
+    );
     for (const extension of ['8001', '8005'])
-      await lab.until(lab.phones, extension, undefined, isOver, `${extension} rings no more`);
-    await lab.calm([seat, urgentSeat]);
+      await lab.until(lab.phones, extension, undefined, isOver, `${extension} stops ringing`);
+    await lab.reset([seat, urgentSeat]);
     await lab.dialCode(urgentSeat, '*12');
   });
 
-  it('that are registered with are so by the partner when a node dies, and reach the house by either', async () => {
-    // What a node has not told the store when it dies comes when it is back.
+  it('are registered by the partner after a node failure and receive calls on both addresses', async () => {
+    // Wait for the CDRs first: those that a node has not written when it fails arrive only when it returns.
     await lab.closedRecords('', CALLS.before, 'a');
     await test.box.kill('a');
     await areRegistered('b', ['a', 'b']);
     for (const contact of CONTACTS) await callContact(contact);
   });
 
-  it('leave one closed record of every call that came in or went out', async () => {
+  it('leave one closed CDR for every inbound and outbound call', async () => {
     const rows = await lab.closedRecords('', CALLS.before + CALLS.after, 'b');
     assert.is(rows.filter(([caller]) => caller === 'seat-8005').length, 1);
   });

@@ -1,4 +1,7 @@
-/** One department on two nodes: callers, seats and what is dialled come in at either, and it makes no difference. */
+/**
+ * Tests one department across two nodes. It must make no difference at which node calls, registrations and feature
+ * codes arrive.
+ */
 import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../support/box/call-lab.js';
 import { largeHospital, largeSeats, PASSWORD, PIN, type LargeSeat } from '../support/box/large-hospital.js';
@@ -7,12 +10,12 @@ import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const SEATS = 30;
-/** Of each node. */
+/** Emergency seats per node. */
 const EMERGENCY_SEATS = 2;
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';
 
-interface SeatFact {
+interface SeatStatus {
   readonly extension: string;
   readonly state: string;
   readonly isReachable: boolean;
@@ -38,11 +41,11 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
     phones.set(extension, phone);
     return phone;
   };
-  const logIn = async (phone: Phone, callTaker: string): Promise<void> => {
-    assert.is(await lab.dialCode(phone, `*11*${callTaker}*${PIN}#`), 200);
+  const logIn = async (phone: Phone, agent: string): Promise<void> => {
+    assert.is(await lab.dialCode(phone, `*11*${agent}*${PIN}#`), 200);
   };
-  const seatAt = async (node: SiteNodeId, extension: string): Promise<SeatFact | undefined> =>
-    (await lab.ask<readonly SeatFact[]>(node, 'seats')).find((seat) => seat.extension === extension);
+  const seatAt = async (node: SiteNodeId, extension: string): Promise<SeatStatus | undefined> =>
+    (await lab.request<readonly SeatStatus[]>(node, 'seats')).find((seat) => seat.extension === extension);
   const isReadyAtBoth = (extension: string): Promise<unknown> =>
     waitFor(`both nodes see that ${extension} is ready`, async () => {
       const seen = await Promise.all(SITE_NODES.map((node) => seatAt(node, extension)));
@@ -54,64 +57,64 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
   const isTaken = ({ progress, isIncoming }: CallReport): boolean => progress === 'up' && isIncoming;
   const party = (phone: Phone, id: string): Party => [lab.phones, phone.extension, id, phone.hz];
 
-  /** A patient of one node and a call-taker hear each other. @returns the patient's call */
+  /** Connects a patient arriving at `node` to the agent at this phone and returns the patient's call ID. */
   async function talk(node: SiteNodeId, phone: Phone, dialled = MAIN): Promise<string> {
     const patient = await lab.trunk.call(`carrier-${node}`, dialled, '13800138000');
     calls += 1;
     const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, `${phone.extension} rings`);
-    await lab.phones.order({ do: 'answer', call: id });
-    await lab.talk(
+    await lab.phones.command({ do: 'answer', call: id });
+    await lab.waitForTwoWayAudio(
       [lab.trunk, `carrier-${node}`, patient, CARRIER_HZ],
       [lab.phones, phone.extension, id, phone.hz],
     );
     return patient;
   }
 
-  it('a patient who comes in at b is served by a seat that a dispatches, which is busy meanwhile', async () => {
+  it('serve a caller on b from a seat dispatched by a, which both see as busy', async () => {
     const seat = ordinary.find(({ node }) => node === 'a');
     assert.ok(seat);
     const phone = await plugIn(seat, 'a');
-    await logIn(phone, seat.callTaker);
+    await logIn(phone, seat.agent);
     await isReadyAtBoth(seat.extension);
     const patient = await talk('b', phone);
     await waitFor('both nodes see that the seat is busy', async () => {
       const seen = await Promise.all(SITE_NODES.map((node) => seatAt(node, seat.extension)));
       return seen.every((one) => one?.state === 'talking') || notYet(seen);
     });
-    await lab.trunk.order({ do: 'hangUp', call: patient });
+    await lab.trunk.command({ do: 'hangUp', call: patient });
     await isReadyAtBoth(seat.extension);
   });
 
-  it('a phone that registers and logs in at the node that does not dispatch it works as well', async () => {
+  it('serve a phone that registers and logs in at the node that does not dispatch it', async () => {
     const seat = ordinary.find(({ node }) => node === 'b');
     assert.ok(seat);
     const phone = await plugIn(seat, 'a');
-    await logIn(phone, seat.callTaker);
+    await logIn(phone, seat.agent);
     await isReadyAtBoth(seat.extension);
     const [other] = [...phones.values()];
     assert.ok(other);
     await lab.dialCode(other, '*12');
-    for (const node of SITE_NODES) await lab.trunk.order({ do: 'hangUp', call: await talk(node, phone) });
+    for (const node of SITE_NODES) await lab.trunk.command({ do: 'hangUp', call: await talk(node, phone) });
     await isReadyAtBoth(seat.extension);
     await lab.dialCode(phone, '*12');
-    await waitFor('a sees that nobody is there', async () => {
+    await waitFor('a sees the seat as logged out', async () => {
       const seen = await seatAt('a', seat.extension);
       return seen?.state === 'loggedOut' || notYet(seen);
     });
   });
 
-  it('a call-taker consults by one node, and brings the two together in a call of the other', async () => {
+  it('complete an attended transfer whose consultation is on the other node', async () => {
     const [seat, colleague] = ordinary.filter(({ extension }) => !phones.has(extension));
     assert.ok(seat);
     assert.ok(colleague);
     const phone = await plugIn(seat, 'a');
     const third = await plugIn(colleague, 'b');
-    await logIn(phone, seat.callTaker);
+    await logIn(phone, seat.agent);
     for (const node of ['b', 'a'] as const) {
       await isReadyAtBoth(seat.extension);
       const patient = await talk(node, phone);
       const own = await lab.until(lab.phones, seat.extension, undefined, isTaken, 'the call is up');
-      assert.is(await lab.phones.order({ do: 'hold', call: own.id, isHolding: true }), 200);
+      assert.is(await lab.phones.command({ do: 'hold', call: own.id, isHolding: true }), 200);
       const consultation = await lab.phones.call(seat.extension, colleague.extension);
       calls += 1;
       const { id } = await lab.until(
@@ -121,22 +124,22 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
         rings,
         'the colleague rings',
       );
-      await lab.phones.order({ do: 'answer', call: id });
-      await lab.talk([lab.phones, seat.extension, consultation, phone.hz], party(third, id));
+      await lab.phones.command({ do: 'answer', call: id });
+      await lab.waitForTwoWayAudio([lab.phones, seat.extension, consultation, phone.hz], party(third, id));
       const order = { do: 'refer', call: own.id, to: colleague.extension, replaced: consultation } as const;
-      assert.is(await lab.phones.order(order), 202);
-      await lab.talk([lab.trunk, `carrier-${node}`, patient, CARRIER_HZ], party(third, id));
+      assert.is(await lab.phones.command(order), 202);
+      await lab.waitForTwoWayAudio([lab.trunk, `carrier-${node}`, patient, CARRIER_HZ], party(third, id));
       for (const call of [own.id, consultation])
-        await lab.until(lab.phones, seat.extension, call, isOver, 'who transferred is out');
-      await lab.phones.order({ do: 'hangUp', call: id });
-      await lab.until(lab.trunk, `carrier-${node}`, patient, isOver, 'the patient hears of it');
+        await lab.until(lab.phones, seat.extension, call, isOver, 'the transferor is released');
+      await lab.phones.command({ do: 'hangUp', call: id });
+      await lab.until(lab.trunk, `carrier-${node}`, patient, isOver, 'the call ends for the patient');
     }
     await lab.dialCode(phone, '*12');
-    for (const node of SITE_NODES) await lab.isQuiet(node);
+    for (const node of SITE_NODES) await lab.waitUntilIdle(node);
   });
 
-  it('callers on both nodes are served in one order, and no seat rings twice', async () => {
-    await lab.phones.order({ do: 'forgetEnded' });
+  it('serve callers on both nodes in arrival order and ring each seat once', async () => {
+    await lab.phones.command({ do: 'forgetEnded' });
     const callers: string[] = [];
     for (const [index] of ordinary.entries()) {
       const number = `139${String(index).padStart(8, '0')}`;
@@ -152,18 +155,18 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
     const served: string[] = [];
     for (const [index, seat] of ordinary.entries()) {
       const phone = phones.get(seat.extension) ?? (await plugIn(seat, index % 2 === 0 ? 'a' : 'b'));
-      await logIn(phone, seat.callTaker);
+      await logIn(phone, seat.agent);
       const call = await lab.until(lab.phones, seat.extension, undefined, rings, `${seat.extension} rings`);
-      await lab.phones.order({ do: 'answer', call: call.id });
+      await lab.phones.command({ do: 'answer', call: call.id });
       served.push(call.caller);
     }
     assert.equal(served, callers);
     for (const { extension } of ordinary) assert.is((await incoming(extension)).length, 1, extension);
-    for (const { id } of await lab.trunk.allCalls()) await lab.trunk.order({ do: 'hangUp', call: id });
-    for (const node of SITE_NODES) await lab.isQuiet(node);
+    for (const { id } of await lab.trunk.allCalls()) await lab.trunk.command({ do: 'hangUp', call: id });
+    for (const node of SITE_NODES) await lab.waitUntilIdle(node);
   });
 
-  it('an emergency at b rings a seat that a dispatches when b has none', async () => {
+  it('ring a seat dispatched by a for an emergency on b when b has no seat', async () => {
     const seat = largeSeats(SEATS).find(({ node }) => node === 'a');
     assert.ok(seat);
     const phone = await plugIn(seat, 'a');
@@ -171,27 +174,27 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
       const known = phones.get(other.extension);
       if (known !== undefined) await lab.dialCode(known, '*12');
     }
-    await logIn(phone, seat.callTaker);
+    await logIn(phone, seat.agent);
     await isReadyAtBoth(seat.extension);
-    await lab.trunk.order({ do: 'hangUp', call: await talk('b', phone, EMERGENCY) });
+    await lab.trunk.command({ do: 'hangUp', call: await talk('b', phone, EMERGENCY) });
     await isReadyAtBoth(seat.extension);
   });
 
-  it('when a dies, b goes on with its seats: who was logged in there is called', async () => {
+  it('keep the agents of a logged in and reachable through b when a fails', async () => {
     const seat = largeSeats(SEATS).find(({ node }) => node === 'a');
     const phone = phones.get(seat?.extension ?? '');
     assert.ok(phone);
     await box.kill('a');
     const { length } = await waitFor('b dispatches the seats of both', async () => {
-      const seats = await lab.ask<readonly { dispatchNode: string }[]>('b', 'seats');
+      const seats = await lab.request<readonly { dispatchNode: string }[]>('b', 'seats');
       return seats.every(({ dispatchNode }) => dispatchNode === 'b') ? seats : notYet(seats[0]);
     });
     assert.is(length, SEATS);
-    // The dead node's address is b's now: a call to it comes to b.
-    await lab.trunk.order({ do: 'hangUp', call: await talk('a', phone, EMERGENCY) });
+    // b now holds the failed node's address, so this call arrives at b.
+    await lab.trunk.command({ do: 'hangUp', call: await talk('a', phone, EMERGENCY) });
   });
 
-  it('every call has one record, closed, whichever nodes had a part in it', async () => {
+  it('leave one closed CDR per call, whichever nodes handled it', async () => {
     await lab.closedRecords('', calls, 'b');
   });
 });

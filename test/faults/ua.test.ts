@@ -1,4 +1,4 @@
-/** User agents of the laboratory by themselves: two processes that call each other with nothing in between. */
+/** Tests the lab's user agents in isolation: two processes call each other directly. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createSocket } from 'node:dgram';
@@ -10,7 +10,7 @@ import { RealClock } from '../../cluster/base/clock.js';
 import type { HostPort } from '../../ops/softphone/sip-wire.js';
 import type { CallProgress, CallReport } from '../../ops/softphone/ua-call.js';
 import { UaFarm } from '../../ops/softphone/ua-farm.js';
-import type { AgentOrder, UaEvent } from '../../ops/softphone/ua-commands.js';
+import type { OpenUaCommand, UaEvent } from '../../ops/softphone/ua-commands.js';
 import { RawDialog } from '../support/sip/raw-dialog.js';
 import { RawSipPeer, type ReceivedSip } from '../support/sip/raw-sip-peer.js';
 import {
@@ -45,7 +45,7 @@ function makeCertificate(t: TestContext): { key: string; cert: string } {
   return { key: readFileSync(key, 'utf8'), cert: readFileSync(cert, 'utf8') };
 }
 
-spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
+spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   let here: UaFarm;
   let there: UaFarm;
   let certificate: { key: string; cert: string };
@@ -57,15 +57,15 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     certificate = makeCertificate(t);
   });
 
-  /** An agent for this test only. */
+  /** Opens a user agent that is closed when the test ends. */
   async function open(
     t: TestContext,
     farm: UaFarm,
-    more: Partial<AgentOrder> = {},
+    more: Partial<OpenUaCommand> = {},
   ): Promise<{ agent: string; place: HostPort }> {
     const agent = `agent-${String((names += 1))}`;
     const place = await farm.open({ agent, address: HOST, server: { address: HOST, port: 9 }, ...more });
-    t.defer(() => farm.order({ do: 'close', agent }));
+    t.defer(() => farm.command({ do: 'close', agent }));
     return { agent, place };
   }
 
@@ -89,7 +89,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
       call.progress === progress;
 
   async function hears(farm: UaFarm, agent: string, id: string, hz: number): Promise<CallReport> {
-    await farm.order({ do: 'reset', call: id });
+    await farm.command({ do: 'reset', call: id });
     return until(
       farm,
       agent,
@@ -103,21 +103,21 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     await until(farm, agent, `${agent} hears nothing`, ({ audio }) => (audio.quietMs ?? 0) > 300, id);
   }
 
-  interface Talk {
+  interface ConnectedCall {
     readonly alice: string;
     readonly bob: string;
-    /** Ids of the call at either end. */
+    /** The call's ID at each end. */
     readonly ours: string;
     readonly theirs: string;
     readonly bobAt: HostPort;
   }
 
-  /** Alice, here, calls Bob, there, who answers. */
+  /** Connects a call from Alice on the `here` farm to Bob on the `there` farm. */
   async function talk(
     t: TestContext,
-    alices: Partial<AgentOrder> = {},
-    bobs: Partial<AgentOrder> = {},
-  ): Promise<Talk> {
+    alices: Partial<OpenUaCommand> = {},
+    bobs: Partial<OpenUaCommand> = {},
+  ): Promise<ConnectedCall> {
     const policy = { kind: 'answer', afterMs: 100 } as const;
     const { agent: bob, place: bobAt } = await open(t, there, { hz: BOB_HZ, policy, ...bobs });
     const { agent: alice } = await open(t, here, { hz: ALICE_HZ, server: bobAt, ...alices });
@@ -127,25 +127,25 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     return { alice, bob, ours, theirs, bobAt };
   }
 
-  async function bothHear({ alice, bob, ours, theirs }: Talk): Promise<readonly CallReport[]> {
+  async function bothHear({ alice, bob, ours, theirs }: ConnectedCall): Promise<readonly CallReport[]> {
     return Promise.all([hears(here, alice, ours, BOB_HZ), hears(there, bob, theirs, ALICE_HZ)]);
   }
 
   for (const protocol of ['udp', 'tcp', 'tls'] as const) {
-    it(`call each other over ${protocol.toUpperCase()}, hear each other, and lose nothing`, async (t) => {
+    it(`call each other over ${protocol.toUpperCase()} with two-way audio and no packet loss`, async (t) => {
       const more = protocol === 'tls' ? { protocol, certificate } : { protocol };
       const call = await talk(t, more, more);
       for (const { audio } of await bothHear(call)) {
         assert.equal([audio.lost, audio.refused, audio.sources, audio.payloadTypes], [0, 0, 1, [8]]);
         assert.ok(Math.abs(audio.sent - audio.received) < 20);
       }
-      await here.order({ do: 'hangUp', call: call.ours });
+      await here.command({ do: 'hangUp', call: call.ours });
       const { endedBy, caller, dialled } = await until(there, call.bob, 'Bob notices', is('over'));
       assert.equal([endedBy, caller, dialled], ['them', '13800138000', '8002']);
     });
   }
 
-  it('times of the two processes are of one clock', async (t) => {
+  it('report times on the same clock in both processes', async (t) => {
     const { alice, bob, ours, theirs } = await talk(t);
     const { times: sent } = await until(here, alice, 'up', is('up'), ours);
     const { times: came } = await until(there, bob, 'up', is('up'), theirs);
@@ -159,37 +159,37 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.ok((sent.up ?? 0) - (sent.invite ?? 0) >= 100 && (sent.up ?? 0) - (sent.invite ?? 0) < 2000);
   });
 
-  it('speak SRTP where it is offered, and keys and tones come through it', async (t) => {
+  it('use SRTP when offered, for both audio and DTMF', async (t) => {
     const call = await talk(t, { isSecure: true, codecs: ['PCMU'] });
     const [report] = await bothHear(call);
     assert.equal([report?.audio.refused, report?.audio.payloadTypes], [0, [0]]);
-    await here.order({ do: 'press', call: call.ours, keys: '5#' });
+    await here.command({ do: 'press', call: call.ours, keys: '5#' });
     const heard = await until(there, call.bob, 'the keys arrive', ({ audio }) => audio.keys === '5#');
     assert.is(heard.audio.lost, 0);
   });
 
   for (const isSecure of [false, true]) {
-    it(`say by ${isSecure ? 'SRTCP' : 'RTCP'} how they hear each other`, async (t) => {
+    it(`report reception quality over ${isSecure ? 'SRTCP' : 'RTCP'}`, async (t) => {
       const rtcpEveryMs = 400;
       const call = await talk(t, { rtcpEveryMs, isSecure, loseEvery: 5 }, { rtcpEveryMs });
-      const told = (farm: UaFarm, agent: string, id: string, loss: number): Promise<unknown> =>
+      const waitForLossReport = (farm: UaFarm, agent: string, id: string, loss: number): Promise<unknown> =>
         until(
           farm,
           agent,
           `${agent} is told of ${String(loss)} % loss`,
-          ({ audio: { heardThere } }) =>
-            heardThere?.roundTripMs !== undefined && Math.abs(heardThere.lossPercent - loss) < 5,
+          ({ audio: { remoteReception } }) =>
+            remoteReception?.roundTripMs !== undefined && Math.abs(remoteReception.lossPercent - loss) < 5,
           id,
         );
       await Promise.all([
-        told(here, call.alice, call.ours, 20),
-        told(there, call.bob, call.theirs, 0),
+        waitForLossReport(here, call.alice, call.ours, 20),
+        waitForLossReport(there, call.bob, call.theirs, 0),
         bothHear(call),
       ]);
     });
   }
 
-  it('with nothing in common there is no call, and the caller learns why', async (t) => {
+  it('reject a call with 488 when there is no common codec', async (t) => {
     const { agent: bob, place: server } = await open(t, there, {
       codecs: ['PCMU'],
       policy: { kind: 'answer', afterMs: 0 },
@@ -200,71 +200,71 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is((await until(there, bob, 'over', is('over'))).status, 488);
   });
 
-  it('keys are heard one by one', async (t) => {
+  it('report DTMF digits one at a time', async (t) => {
     const { theirs, ours } = await talk(t);
     const pressed: string[] = [];
     const stop = here.onEvent((event) => {
       if (event.event === 'key' && event.call === ours) pressed.push(event.key);
     });
     t.defer(stop);
-    await there.order({ do: 'press', call: theirs, keys: '*11#' });
-    await waitFor('Alice hears the keys', () => pressed.join('') === '*11#' || notYet(pressed));
+    await there.command({ do: 'press', call: theirs, keys: '*11#' });
+    await waitFor('Alice receives the DTMF digits', () => pressed.join('') === '*11#' || notYet(pressed));
   });
 
   for (const direction of ['sendonly', 'inactive'] as const) {
-    it(`who is put on hold (${direction}) hears nothing, knows it, and loses nothing by it`, async (t) => {
+    it(`stop audio on hold (${direction}), report the hold and resume without packet loss`, async (t) => {
       const call = await talk(t);
       await bothHear(call);
-      assert.is(await here.order({ do: 'hold', call: call.ours, isHolding: true, direction }), 200);
+      assert.is(await here.command({ do: 'hold', call: call.ours, isHolding: true, direction }), 200);
       await hearsNothing(there, call.bob, call.theirs);
       await hearsNothing(here, call.alice, call.ours);
       assert.ok((await there.report(call.theirs)).isHeld);
-      assert.is(await here.order({ do: 'hold', call: call.ours, isHolding: false }), 200);
+      assert.is(await here.command({ do: 'hold', call: call.ours, isHolding: false }), 200);
       for (const { audio, isHeld } of await bothHear(call)) assert.equal([audio.lost, isHeld], [0, false]);
     });
   }
 
-  it('a call that is given up before it is answered ends with a 487', async (t) => {
+  it('end a cancelled call with 487', async (t) => {
     const { agent: bob, place: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     const id = await here.call(alice, '8002');
     await until(here, alice, 'it rings', is('ringing'), id);
-    await here.order({ do: 'hangUp', call: id });
+    await here.command({ do: 'hangUp', call: id });
     const { status, endedBy } = await until(here, alice, 'it is over', is('over'), id);
     assert.equal([status, endedBy], [487, 'us']);
     assert.equal((await until(there, bob, 'Bob does not ring', is('over'))).endedBy, 'them');
   });
 
-  it('refusals come as they are, each with its status', async (t) => {
+  it('report the status code of a rejection', async (t) => {
     const { agent: bob, place: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     for (const status of [486, 603, 404]) {
-      await there.order({ do: 'policy', agent: bob, policy: { kind: 'refuse', status } });
+      await there.command({ do: 'policy', agent: bob, policy: { kind: 'refuse', status } });
       const id = await here.call(alice, '8002');
       assert.is((await until(here, alice, 'refused', is('over'), id)).status, status);
     }
-    await there.order({ do: 'policy', agent: bob, policy: { kind: 'ring' } });
+    await there.command({ do: 'policy', agent: bob, policy: { kind: 'ring' } });
     const id = await here.call(alice, '8002');
     const { id: theirs } = await until(there, bob, 'it rings', is('ringing'));
-    await there.order({ do: 'reject', call: theirs, status: 480 });
+    await there.command({ do: 'reject', call: theirs, status: 480 });
     assert.is((await until(here, alice, 'rejected', is('over'), id)).status, 480);
   });
 
-  it('who vanishes says nothing any more, neither SIP nor sound', async (t) => {
+  it('send neither SIP nor RTP under the vanish policy', async (t) => {
     const call = await talk(t);
     await bothHear(call);
-    await there.order({ do: 'policy', agent: call.bob, policy: { kind: 'vanish' } });
+    await there.command({ do: 'policy', agent: call.bob, policy: { kind: 'vanish' } });
     await hearsNothing(here, call.alice, call.ours);
-    await here.order({ do: 'hangUp', call: call.ours });
+    await here.command({ do: 'hangUp', call: call.ours });
     assert.ok((await there.calls(call.bob)).every(({ progress }) => progress === 'up'));
   });
 
-  it('a blind transfer calls the target, and whoever asked for it is told', async (t) => {
+  it('call the target of a blind transfer and notify the transferor', async (t) => {
     const call = await talk(t);
     const policy = { kind: 'answer', afterMs: 50 } as const;
     const { agent: carol, place } = await open(t, here, { hz: CAROL_HZ, policy });
     const to = `sip:8003@${HOST}:${String(place.port)}`;
-    assert.is(await here.order({ do: 'refer', call: call.ours, to }), 202);
+    assert.is(await here.command({ do: 'refer', call: call.ours, to }), 202);
     const { referred } = await until(
       here,
       call.alice,
@@ -273,22 +273,22 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
       call.ours,
     );
     assert.equal(referred, [100, 180, 200]);
-    await here.order({ do: 'hangUp', call: call.ours });
+    await here.command({ do: 'hangUp', call: call.ours });
     const { id, dialled } = await until(here, carol, 'Carol talks', is('up'));
     assert.is(dialled, '8003');
     await hears(here, carol, id, BOB_HZ);
   });
 
-  it('an attended transfer replaces the consultation', async (t) => {
+  it('replace the consultation call in an attended transfer', async (t) => {
     const policy = { kind: 'answer', afterMs: 0 } as const;
     const call = await talk(t);
     const { agent: carol, place } = await open(t, there, { hz: CAROL_HZ, policy });
     const to = `sip:8003@${HOST}:${String(place.port)}`;
-    await here.order({ do: 'hold', call: call.ours, isHolding: true });
+    await here.command({ do: 'hold', call: call.ours, isHolding: true });
     const consultation = await here.call(call.alice, to);
     const { id: first } = await until(there, carol, 'Carol answers', is('up'));
     await hears(there, carol, first, ALICE_HZ);
-    assert.is(await here.order({ do: 'refer', call: call.ours, to, replaced: consultation }), 202);
+    assert.is(await here.command({ do: 'refer', call: call.ours, to, replaced: consultation }), 202);
     const { endedBy } = await until(here, call.alice, 'the consultation is over', is('over'), consultation);
     assert.is(endedBy, 'them');
     const { id } = await until(
@@ -302,7 +302,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(referred.at(-1), 200);
   });
 
-  it('a call to replace something that is not there is refused', async (t) => {
+  it('reject an INVITE that replaces an unknown dialog', async (t) => {
     const { place: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
     const { agent: alice } = await open(t, here, { server });
     const headers = [['Replaces', 'nothing;to-tag=1;from-tag=2']] as const;
@@ -310,14 +310,14 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is((await until(here, alice, 'refused', is('over'))).status, 481);
   });
 
-  it('the carrier takes any number, and shows what was sent to it', async (t) => {
+  it('accept any number and expose the received INVITE', async (t) => {
     const { agent: trunk, place: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     const headers = [['P-Asserted-Identity', '<sip:01065129000@hospital.example>']] as const;
     await here.call(alice, '13911112222', '8001', { headers });
     const { id, dialled } = await until(there, trunk, 'it rings', is('ringing'));
     assert.is(dialled, '13911112222');
-    const invite = (await there.order({ do: 'invite', call: id })) as {
+    const invite = (await there.command({ do: 'invite', call: id })) as {
       uri: string;
       headers: Record<string, string[]>;
     };
@@ -325,7 +325,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(invite.headers['p-asserted-identity'], ['<sip:01065129000@hospital.example>']);
   });
 
-  it('calls without sound, and with a little', async (t) => {
+  it('can send no RTP or RTP at a reduced rate', async (t) => {
     const call = await talk(t, { rtpEvery: 0 }, { rtpEvery: 5 });
     const { audio } = await hears(here, call.alice, call.ours, BOB_HZ);
     assert.equal([audio.sent, audio.lost], [0, 0]);
@@ -335,7 +335,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.ok(calls > 0 && received > 0);
   });
 
-  it('ends what it was told to end after a time', async (t) => {
+  it('hang up after the requested time', async (t) => {
     const { place: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
     const { agent: alice } = await open(t, here, { server });
     await here.call(alice, '8002', undefined, { hangUpAfterMs: 200 });
@@ -345,7 +345,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(times.ringing, undefined);
   });
 
-  it('whatever arrives at their ports, they go on', async (t) => {
+  it('keep working when they receive malformed packets', async (t) => {
     const call = await talk(t);
     const socket = createSocket('udp4');
     t.defer(() => {
@@ -370,7 +370,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     for (const text of hostile) socket.send(text, call.bobAt.port, HOST);
     for (let round = 0; round < 200; round += 1)
       socket.send(Buffer.from(t.rng.bytes(t.rng.integer(0, 400))), call.bobAt.port, HOST);
-    await waitFor('the broken calls are refused', async () => {
+    await waitFor('the malformed calls are rejected', async () => {
       const calls = await there.calls(call.bob);
       const others = calls.filter(({ id }) => id !== call.theirs);
       return (others.length === 2 && others.every(is('over'))) || notYet(calls.map(({ status }) => status));
@@ -379,10 +379,10 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(faults, []);
   });
 
-  it('an order that cannot be obeyed is answered with the reason', async (t) => {
+  it('reject an invalid command with the reason', async (t) => {
     const { agent, place } = await open(t, here);
-    await assertRejects(here.order({ do: 'answer', call: 'none' }), /there is no call "none"/);
-    await assertRejects(here.order({ do: 'dance' } as never), /there is no order "dance"/);
+    await assertRejects(here.command({ do: 'answer', call: 'none' }), /there is no call "none"/);
+    await assertRejects(here.command({ do: 'dance' } as never), /there is no order "dance"/);
     await assertRejects(here.calls('nobody'), /there is no agent "nobody"/);
     await assertRejects(here.open({ agent, address: HOST, server: place }), /already/);
     const taken = { agent: 'second', address: HOST, port: place.port, server: place };
@@ -403,7 +403,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     );
   }
 
-  /** As RFC 7616 3.4.1 has it, counted here once more. */
+  /** Verifies the digest independently, as specified in RFC 7616 3.4.1. */
   function isProven(request: ReceivedSip, user: string): boolean {
     const value = headerOf(request, 'Authorization');
     const of = (name: string): string => new RegExp(`\\b${name}="?([^",]*)`).exec(value)?.[1] ?? '';
@@ -422,7 +422,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     return peer;
   }
 
-  it('register with digest and as a flow of a device, and again when half of what was granted is over', async (t) => {
+  it('register with digest authentication and outbound flow parameters, and refresh at half the granted lifetime', async (t) => {
     const registrar = await openPeer(t);
     const instance = '00000000-0000-4000-8000-000000000001';
     const server = { address: HOST, port: registrar.port };
@@ -441,11 +441,11 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await status, 200);
     const granted = performance.now();
     const refresh = await registrar.expectRequest('REGISTER');
-    assert.ok(performance.now() - granted >= 450, 'not before half a second');
+    assert.ok(performance.now() - granted >= 450, 'the refresh is not sent before half a second');
     assert.is(headerOf(refresh, 'Call-ID'), headerOf(third, 'Call-ID'));
   });
 
-  it('a wrong password is tried once', async (t) => {
+  it('try a wrong password only once', async (t) => {
     const registrar = await openPeer(t);
     const server = { address: HOST, port: registrar.port };
     const { agent } = await open(t, here, { server, password: 'wrong' });
@@ -455,7 +455,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await status, 401);
   });
 
-  it('what was lost on the way is sent again: the acknowledgement, the answer, the refusal', async (t) => {
+  it('retransmit a lost ACK, 200 or error response', async (t) => {
     const peer = await openPeer(t);
     const { agent, place } = await open(t, here, { server: { address: HOST, port: peer.port } });
     await here.call(agent, 'service');
@@ -469,7 +469,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
       [{ kind: 'answer', afterMs: 0 }, 200],
       [{ kind: 'refuse', status: 486 }, 486],
     ] as const) {
-      await here.order({ do: 'policy', agent, policy: kind });
+      await here.command({ do: 'policy', agent, policy: kind });
       const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } });
       const sent = calling.invite();
       calling.learn(await peer.expectResponse(status, 'INVITE'));
@@ -479,7 +479,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     }
   });
 
-  it('an INVITE without an offer is answered with one', async (t) => {
+  it('answer an INVITE without SDP with an offer', async (t) => {
     const peer = await openPeer(t);
     const { agent, place } = await open(t, here, { policy: { kind: 'answer', afterMs: 0 } });
     const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } });
@@ -494,7 +494,7 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     await until(here, agent, 'it is over', is('over'));
   });
 
-  it('answer OPTIONS, and refuse what they are required to do and cannot', async (t) => {
+  it('answer OPTIONS and reject an unsupported required extension with 420', async (t) => {
     const peer = await openPeer(t);
     const { place } = await open(t, here);
     RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } }).request('OPTIONS');
@@ -506,13 +506,13 @@ spec('user agents', { deadlineMs: 30_000 }, (it, before) => {
     calling.ackFailure(invite, refused);
   });
 
-  it("call SIPp's answering machine, which is another SIP stack", async (t) => {
+  it('interoperate with SIPp, an independent SIP stack', async (t) => {
     const port = t.rng.integer(20_000, 29_999);
     const sipp = new Sipp({ scenario: calleeScenario(), address: HOST, port, calls: 1 });
     const { agent: alice } = await open(t, here, { server: { address: HOST, port } });
     const id = await here.call(alice, 'service');
     await until(here, alice, 'SIPp has answered', is('up'), id);
-    await here.order({ do: 'hangUp', call: id });
+    await here.command({ do: 'hangUp', call: id });
     const report = await sipp.report();
     assert.equal([report.exit, report.successful], ['0', 1], report.errors);
   });

@@ -1,6 +1,6 @@
 /**
- * The units of a node, run by a real systemd: what the sandbox forbids, how a service says that it is ready and what
- * is left after a crash cannot be seen from the text of a unit.
+ * Runs a node's units under a real systemd. Sandbox restrictions, readiness notification and the state after a crash
+ * cannot be checked from the unit files alone.
  */
 import { RealClock } from '../../cluster/base/clock.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
@@ -29,7 +29,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths });
 const services = planServices(site, node);
 const units = [...services.map(({ name }) => `wardline-${name}`), 'wardline-packet-filter'];
 
-/** The node service's sandbox around the program by which it announces an address. */
+/** Renders a unit that runs the gratuitous ARP command inside the node service's sandbox. */
 function renderAnnouncement(): string {
   const spec = services.find(({ name }) => name === 'node');
   if (spec === undefined) throw new Error('node a has no node service');
@@ -37,7 +37,7 @@ function renderAnnouncement(): string {
   return renderSystemdUnit({ ...spec, command, readiness: 'started', prepare: [] }, node);
 }
 
-/** A service that ends at once as long as something is missing, and who starts it once more. */
+/** Renders a service that exits immediately while a file is missing, and the units that start it again. */
 function renderFragile(): readonly RenderedFile[] {
   const [spec] = services;
   if (spec === undefined) throw new Error('node a has no services');
@@ -60,7 +60,7 @@ function renderFragile(): readonly RenderedFile[] {
 
 const files = [
   ...renderNode(site, node, parseExampleCalls(site)),
-  // Settings of the machine stay as they are.
+  // Leave the host's kernel settings unchanged.
   ...renderSystem(site, node).filter(({ path }) => !/\/sysctl\.d\/|revival/.test(path)),
   { path: '/etc/systemd/system/announcement.service', content: renderAnnouncement() },
   ...renderFragile(),
@@ -73,7 +73,7 @@ const shown = {
 
 let systemd: BootedSystemd;
 
-function askRedis(...question: string[]): Promise<string> {
+function runRedisCommand(...question: string[]): Promise<string> {
   const script = 'REDISCLI_AUTH=$(cat "$0") exec redis-cli "$@"';
   return systemd.run('sh', '-c', script, liveStateFiles(node).passwordOfNode, ...question);
 }
@@ -89,7 +89,7 @@ async function waitForRestart(unit: string): Promise<void> {
   });
 }
 
-spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) => {
+spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
     systemd = await bootSystemd(t, { clock, files, shown });
     await systemd.run('systemctl', 'start', ...units).catch(async (error: unknown) => {
@@ -98,15 +98,15 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     });
   });
 
-  it('every service comes up at its first try', async () => {
+  it('start every service on the first attempt', async () => {
     for (const unit of units) {
       assert.is(await property(unit, 'ActiveState'), 'active', unit);
       assert.is(await property(unit, 'NRestarts'), '0', unit);
     }
   });
 
-  it('the node service sees every daemon, and takes the addresses of the pair', async () => {
-    await waitFor('the report says so', async () => {
+  it('let the node service see every daemon and take both service addresses', async () => {
+    await waitFor('the status report shows the daemons up and the addresses held', async () => {
       const text = await systemd.run('cat', '/run/wardline/node/status.json');
       const report = JSON.parse(text) as {
         daemons: { name: string; state: string }[];
@@ -118,7 +118,7 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     });
   });
 
-  it('the SIP engine listens on both service addresses, and its secrets are for those who need them', async () => {
+  it('bind the SIP engine to both service addresses and restrict access to secrets', async () => {
     const log = await systemd.run('journalctl', '--no-pager', '-o', 'cat', '-u', 'wardline-sip-engine');
     for (const address of ['10.77.0.11', '10.77.0.12'])
       assert.match(log, new RegExp(`^sip-engine ready .*udp/${address}:5060,tcp/${address}:5060`, 'm'));
@@ -136,25 +136,25 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     assert.equal(access.trim().split('\n'), lines);
   });
 
-  it('keepalived and the media relay run at their real-time priorities', async () => {
+  it('run keepalived and rtpengine at their real-time priorities', async () => {
     const threads = await systemd.run('ps', '-eLo', 'cls=,rtprio=,comm=,pid=');
     assert.match(threads, new RegExp(`RR +${String(REALTIME.keepalived)} keepalived`));
     assert.match(threads, new RegExp(`RR +${String(REALTIME.rtpengine)} (?:poller|send timer)`));
   });
 
-  it('keepalived is locked into memory', async () => {
+  it('lock keepalived into memory', async () => {
     const pid = (await systemd.run('cat', '/run/wardline/vrrp/vrrp.pid')).trim();
     const status = await systemd.run('cat', `/proc/${pid}/status`);
     assert.ok(Number(/VmLck:\s+(\d+) kB/.exec(status)?.[1]) > 1000, status);
   });
 
-  it('the packet filter is loaded', async () => {
+  it('load the packet filter', async () => {
     assert.match(await systemd.run('nft', 'list', 'tables'), /table inet wardline/);
   });
 
-  it('the node service may announce an address', async () => {
+  it('allow the node service to send gratuitous ARP', async () => {
     await systemd.run('systemctl', 'start', 'announcement');
-    await waitFor('it has ended well', async () => {
+    await waitFor('arping has succeeded', async () => {
       const ended = await property('announcement', 'ExecMainExitTimestamp');
       const log = await systemd.run('journalctl', '--no-pager', '-o', 'cat', '-u', 'announcement');
       return (ended !== '' && /Sent 1 probes/.test(log)) || notYet(log);
@@ -162,23 +162,23 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     await systemd.run('systemctl', 'stop', 'announcement');
   });
 
-  it('a service that has failed for good is started once more when what it lacked may be there', async () => {
+  it('start a permanently failed service again once its dependency may be available', async () => {
     await systemd.run('systemctl', 'start', '--no-block', 'wardline-fragile');
-    await waitFor('it has failed', async () => {
+    await waitFor('the service has failed', async () => {
       const state = await property('wardline-fragile', 'ActiveState');
       return state === 'failed' || notYet(state);
     });
     await systemd.run('touch', '/run/whole');
     await clock.sleep(1000);
     await systemd.run('systemctl', 'start', 'wardline-revival');
-    await waitFor('it is up', async () => {
+    await waitFor('the service is up', async () => {
       const state = await property('wardline-fragile', 'ActiveState');
       return state === 'active' || notYet(state);
     });
     await systemd.run('systemctl', 'stop', 'wardline-fragile');
   });
 
-  it('a service is restarted because the node service says so', async () => {
+  it('restart a service at the request of the node service', async () => {
     await systemd.run('systemctl', 'start', 'wardline-restart.path');
     const order = async (service: string): Promise<void> => {
       const file = `/run/wardline/restart/${service}`;
@@ -194,7 +194,7 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     const before = await property('wardline-rtpengine', 'MainPID');
     await order('no-such-service');
     await order('rtpengine');
-    await waitFor('it is another process', async () => {
+    await waitFor('rtpengine has a new PID', async () => {
       const [state, pid] = [
         await property('wardline-rtpengine', 'ActiveState'),
         await property('wardline-rtpengine', 'MainPID'),
@@ -205,14 +205,14 @@ spec('the units of a node under systemd', { deadlineMs: 60_000 }, (it, before) =
     assert.is(await property('wardline-restart.path', 'ActiveState'), 'active');
   });
 
-  it('live state survives a crash of Redis', async () => {
-    await askRedis('set', 'wardline-test', 'kept');
+  it('preserve live state across a Redis crash', async () => {
+    await runRedisCommand('set', 'wardline-test', 'kept');
     await systemd.run('systemctl', 'kill', '--signal=KILL', 'wardline-redis-own');
     await waitForRestart('wardline-redis-own');
-    assert.is((await askRedis('get', 'wardline-test')).trim(), 'kept');
+    assert.is((await runRedisCommand('get', 'wardline-test')).trim(), 'kept');
   });
 
-  it('a crash of keepalived leaves no address on the interface, and it comes back', async () => {
+  it('remove the address and restart keepalived after it crashes', async () => {
     const hasAddress = async (): Promise<boolean> =>
       (await systemd.run('ip', '-4', 'address', 'show', 'dev', 'eth0')).includes('10.77.0.11/32');
     assert.ok(await hasAddress());

@@ -1,20 +1,22 @@
 /**
- * How soon emergencies are answered when far more people call than can be served: 27 seats, calls of 180 s on average,
- * 2 % emergencies; and what one reserved seat does. The shares were computed for this product before it was built, by
- * another program; the queue's own rules have to give the same. `npm run bench -- surge` asks the site in a box.
+ * Simulates how soon emergency calls are answered under heavy overload, and the effect of one reserved seat: 27 seats,
+ * a mean handling time of 180 s and 2 % emergencies. The expected shares were computed by an independent program before
+ * the product was built, and the ACD must reproduce them. `npm run bench -- surge` runs the same scenario in a lab
+ * site.
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import { assert, spec } from '../support/spec.js';
 import { SurgeModel, type SurgeRules } from '../support/surge-model.js';
 
-/** In a surge somebody always waits, so that more of them than ten change nothing but the time that this takes. */
+/** The queue is never empty in a surge, so more than ten waiting callers would only make the test slower. */
 const HOSPITAL = { seats: 27, handlingMs: 180_000, emergencyShare: 0.02, waitingMax: 10 } as const;
-/** Of each case; the queue has to fill before they are counted. */
+/** Emergency calls discarded at the start of each case, while the queue fills. */
 const UNCOUNTED = 60;
 const COUNTED = 540;
 /**
- * Two points, and what chance makes of so few emergencies. Four standard deviations: with three, one run in some
- * hundreds would fail for nothing (measured over 45 seeds: the deviation is that of independent ones, the mean 1.9 points off).
+ * The tolerance is two percentage points plus four standard deviations of sampling error. With three, one run in a few
+ * hundred would fail by chance. Measured over 45 seeds: the deviation matches that of independent samples, and the mean
+ * is off by 1.9 points.
  */
 function toleranceOf(share: number): number {
   return 0.02 + 4 * Math.sqrt((share * (1 - share)) / COUNTED);
@@ -31,11 +33,11 @@ const CASES: readonly Case[] = [
   { nodes: ONE, erlang: 67.5, reserve: 0, within10s: 0.772 },
   { nodes: ONE, erlang: 67.5, reserve: 1, within10s: 0.996 },
   { nodes: ONE, erlang: 67.5, reserve: 2, within10s: 1 },
-  // One of both nodes.
+  // One reserved seat is shared by both nodes.
   { nodes: ['a', 'b'], erlang: 67.5, reserve: 1, within10s: 0.996 },
 ];
 
-spec('emergencies in a surge', { deadlineMs: 120_000 }, (it) => {
+spec('emergency calls in a surge', { deadlineMs: 120_000 }, (it) => {
   for (const { within10s, ...rules } of CASES) {
     const { nodes, erlang, reserve } = rules;
     const where = `${String(erlang)} E, ${String(reserve)} reserved at ${nodes.join(' and ')}`;

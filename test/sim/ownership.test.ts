@@ -1,8 +1,11 @@
 /**
- * Two partners and one address under random faults, on a fake clock: a model of VRRP (adverts every 30 ms, three lost
- * ones mean death, the higher priority wins), the real decisions, facts that arrive late. VRRP and facts are cut apart and
- * together, node services lose their memory. Whatever happens, once it is quiet exactly one node is master, it is
- * settled, and both know one generation.
+ * Simulates two partners and one service address under random faults on a fake clock. It combines a model of VRRP
+ * (advertisements every 30 ms, failure after three missed ones, the higher priority wins) with the real ownership state
+ * machine and delayed live-state records. VRRP and live state are partitioned separately and together, and node
+ * services lose their state.
+ *
+ * Once the faults stop, exactly one node must be master, it must be Settled, and both nodes must agree on the
+ * generation.
  */
 import type { Rng } from '../../cluster/base/rng.js';
 import { SimulatedNode, stepPair } from '../support/sim/vrrp-model.js';
@@ -43,8 +46,8 @@ class Simulation {
     const endMs = this.nowMs + forMs;
     for (; this.nowMs < endMs; this.nowMs += STEP_MS) {
       const hears = (): boolean => this.nowMs >= this.vrrpCutUntilMs;
-      const areFactsLinked = this.nowMs >= this.factsCutUntilMs;
-      stepPair(this.nodes, { hears, areFactsLinked }, this.nowMs, this.#rng);
+      const isLiveStateLinked = this.nowMs >= this.factsCutUntilMs;
+      stepPair(this.nodes, { hears, isLiveStateLinked }, this.nowMs, this.#rng);
     }
   }
 
@@ -98,7 +101,7 @@ class Simulation {
   }
 }
 
-spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
+spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
   it('ends with one settled owner and one generation on both nodes', (t) => {
     for (let round = 0; round < 300; round += 1) {
       const simulation = new Simulation(t.rng);
@@ -119,7 +122,7 @@ spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
     }
   });
 
-  it('adverts that are lost while facts pass move nothing, and nobody else serves for longer than a moment', (t) => {
+  it('keeps the address on its owner when only VRRP advertisements are lost, and the partner yields promptly', (t) => {
     for (let round = 0; round < 50; round += 1) {
       const simulation = new Simulation(t.rng);
       simulation.run(5000);
@@ -146,14 +149,14 @@ spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
     }
   });
 
-  it('adverts that are lost while facts are late as well move the address once at most, and one node serves', (t) => {
+  it('moves the address at most once and keeps one master when VRRP is lost and live state is also late', (t) => {
     let moved = 0;
     for (let round = 0; round < 200; round += 1) {
       const simulation = new Simulation(t.rng);
       simulation.run(5000);
       const [before = 0] = simulation.nodes.map(({ state }) => state.generation);
       simulation.vrrpCutUntilMs = Infinity;
-      // As on nodes without a free core: late also in the moment in which keepalived takes the partner for dead.
+      // As on nodes with no idle core, live state is late at the very moment keepalived declares the partner down.
       simulation.factsCutUntilMs = simulation.nowMs + t.rng.integer(0, 250);
       simulation.run(t.rng.integer(1000, 5000));
       const generations = simulation.nodes.map(({ state }) => state.generation);
@@ -162,10 +165,10 @@ spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       assert.is(simulation.nodes.filter(({ isMaster }) => isMaster).length, 1, what);
       if (Math.max(...generations) > before) moved += 1;
     }
-    assert.ok(moved > 0, 'facts were never late enough to matter');
+    assert.ok(moved > 0, 'live state was never late enough to move the address');
   });
 
-  it('a node that is switched on at a switch which does not forward yet takes nothing from who serves', (t) => {
+  it('keeps the address on its owner when the partner boots on a switch port that is not forwarding yet', (t) => {
     for (let round = 0; round < 50; round += 1) {
       const simulation = new Simulation(t.rng);
       simulation.run(5000);
@@ -179,49 +182,55 @@ spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       simulation.factsCutUntilMs = Infinity;
       for (let times = t.rng.integer(1, 3); times > 0; times -= 1) {
         simulation.run(3000);
-        assert.ok(other.isMaster, 'it hears nobody');
-        // The port has lost its link once more.
+        assert.ok(other.isMaster, 'the disconnected node becomes master');
+        // The switch port loses its link again.
         other.isMaster = false;
         other.lastAdvertMs = simulation.nowMs;
       }
       simulation.run(3000);
       simulation.vrrpCutUntilMs = simulation.nowMs;
       simulation.factsCutUntilMs = simulation.nowMs + t.rng.integer(0, 1000);
-      for (let looks = 0; looks < 300; looks += 1) {
+      for (let steps = 0; steps < 300; steps += 1) {
         simulation.run(STEP_MS);
-        assert.ok(owner.isMaster, `${String(looks)} looks after it was heard`);
+        assert.ok(
+          owner.isMaster,
+          `the owner is still master ${String(steps)} steps after the partition healed`,
+        );
       }
       assert.equal([owner.changes, owner.state.name, other.state.name], [changes, 'Settled', 'Other']);
       assert.equal([other.state.holder, other.state.generation], [owner.id, owner.state.generation]);
     }
   });
 
-  it('a node that nobody reaches for some seconds takes nothing from who has served all the time', (t) => {
+  it('keeps the address on its owner when the partner returns after being unreachable for several seconds', (t) => {
     for (let round = 0; round < 100; round += 1) {
       const simulation = new Simulation(t.rng);
       simulation.run(6000);
       const [owner, other] = simulation.nodes.toSorted((a, b) => Number(b.isMaster) - Number(a.isMaster));
       assert.ok(owner?.isMaster === true && other !== undefined);
       const { generation } = owner.state;
-      // The line to the DR site may be cut as well.
+      // The owner's link to the DR site may be down as well.
       owner.reachesDr = round % 3 > 0;
       other.reachesDr = false;
       simulation.vrrpCutUntilMs = simulation.nowMs + t.rng.integer(3500, 20_000);
       simulation.factsCutUntilMs = simulation.vrrpCutUntilMs + t.rng.integer(0, 1000);
       simulation.run(simulation.vrrpCutUntilMs - simulation.nowMs);
-      assert.ok(other.isMaster, 'it hears nobody');
-      for (let looks = 0; looks < 300; looks += 1) {
+      assert.ok(other.isMaster, 'the disconnected node becomes master');
+      for (let steps = 0; steps < 300; steps += 1) {
         simulation.run(STEP_MS);
-        assert.ok(owner.isMaster, `${String(looks)} looks after it was heard`);
+        assert.ok(
+          owner.isMaster,
+          `the owner is still master ${String(steps)} steps after the partition healed`,
+        );
       }
       const what = JSON.stringify([owner.state, other.state]);
       assert.equal([owner.state.name, other.state.name], ['Settled', 'Other'], what);
       assert.equal([other.state.holder, other.state.generation], [owner.id, owner.state.generation], what);
-      assert.is(owner.fact?.ownedFrom, generation, 'its calls have been there all the time');
+      assert.is(owner.fact?.ownedFrom, generation, 'the owner has held its calls without interruption');
     }
   });
 
-  it('whoever yields to a partner that then dies has the address within a second', (t) => {
+  it("takes over within a second when a yielding node's partner fails", (t) => {
     const simulation = new Simulation(t.rng);
     simulation.run(5000);
     const owner = simulation.nodes.find((node) => node.isMaster);
@@ -233,7 +242,7 @@ spec('ownership under random faults', { deadlineMs: 60_000 }, (it) => {
     assert.equal([other?.isMaster, other?.state.name], [true, 'Taker']);
   });
 
-  it('a short freeze of the owner moves nothing, a long one moves the address once', (t) => {
+  it('keeps the address during a short stall of the owner and moves it once during a long one', (t) => {
     for (const [frozenMs, isMoved] of [
       [50, false],
       [150, true],

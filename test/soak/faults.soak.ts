@@ -1,7 +1,7 @@
 /**
- * One fault after the other with calls in every state: a node, a service, a cable, a move; also two in a row at one node.
- * Whoever talks, is on hold or waits goes on, and the site is in step again. Ends at the first fault that costs somebody
- * his call, and says what it was.
+ * Injects one random fault after another into a site with calls in several states: a node or service failure, a pulled
+ * cable, a planned move, or two faults in a row on one node. Connected, held and queued calls must survive, and the
+ * site must resynchronise. The run stops at the first fault that loses a call and reports that fault.
  */
 import { randomBytes } from 'node:crypto';
 import { seededRng, type Rng } from '../../cluster/base/rng.js';
@@ -27,13 +27,13 @@ export const deadlineMs = 3 * 60 * 60_000;
 
 const SIZE = { talking: 9, held: 2, ringing: 0, queued: 2 };
 const SERVICES = [...RESTARTABLE.filter((name) => name !== 'admin'), 'keepalived', 'node'];
-/** Shorter than anybody notices, up to longer than a supervisor waits for a sign of life. */
-const STILL_MS = [60, 200, 600, 2000, 6000, 12_000] as const;
+/** Stall durations, from unnoticeable to longer than the supervisor's watchdog timeout. */
+const STALL_MS = [60, 200, 600, 2000, 6000, 12_000] as const;
 const SECOND_MS_MAX = 1000;
 const LISTEN_MS = 700;
 const EXPIRES_SECONDS = 60;
-/** A phone may learn that its connections have gone only when it registers again, after half of that time. */
-const HEARD_MS_MAX = 40_000;
+/** A phone may notice its lost connections only when it re-registers, after half of `EXPIRES_SECONDS`. */
+const RECOVERY_TIMEOUT_MS = 40_000;
 const TRIAL_MS_MAX = 120_000;
 
 interface Fault {
@@ -48,17 +48,17 @@ function other(node: SiteNodeId): SiteNodeId {
 function drawFault(rng: Rng): Fault {
   const node = rng.pick(SITE_NODES);
   const service = rng.pick(SERVICES);
-  const stillMs = rng.pick(STILL_MS);
+  const stallMs = rng.pick(STALL_MS);
   const afterMs = rng.integer(0, SECOND_MS_MAX);
-  const forMs = `for ${String(stillMs)} ms`;
+  const forMs = `for ${String(stallMs)} ms`;
   const later = `${String(afterMs)} ms later`;
   return rng.pick<Fault>([
     { words: `${service} of ${node} dies`, run: (box) => box.killService(node, service) },
     {
       words: `${service} of ${node} stands still ${forMs}`,
-      run: (box) => box.freezeService(node, service, stillMs),
+      run: (box) => box.freezeService(node, service, stallMs),
     },
-    { words: `${node} stands still ${forMs}`, run: (box) => box.freeze(node, stillMs) },
+    { words: `${node} stands still ${forMs}`, run: (box) => box.freeze(node, stallMs) },
     {
       words: `${service} of ${node} dies, and ${later} ${node}`,
       run: async (box) => {
@@ -80,7 +80,7 @@ function drawFault(rng: Rng): Fault {
       words: `the cable of ${node} is pulled ${forMs}`,
       run: async (box) => {
         await box.unplug(node);
-        await clock.sleep(stillMs);
+        await clock.sleep(stallMs);
         await box.plug(node);
       },
     },
@@ -88,19 +88,19 @@ function drawFault(rng: Rng): Fault {
       words: `the nodes do not hear each other ${forMs}`,
       run: async (box) => {
         await box.partition('a', 'b');
-        await clock.sleep(stillMs);
+        await clock.sleep(stallMs);
         await box.heal();
       },
     },
   ]);
 }
 
-/** @returns who does not hear anybody, or is not in his call any more */
-async function findIll(ward: Ward, { talking, held, queued }: Scene): Promise<readonly string[]> {
-  const look = async () => ({ patients: await ward.patients(), seats: await ward.seats() });
-  const before = await look();
+/** Returns a description of every party that has lost its call or receives no audio. */
+async function findBrokenCalls(ward: Ward, { talking, held, queued }: Scene): Promise<readonly string[]> {
+  const snapshot = async () => ({ patients: await ward.patients(), seats: await ward.seats() });
+  const before = await snapshot();
   await clock.sleep(LISTEN_MS);
-  const now = await look();
+  const now = await snapshot();
   const judge = (side: 'patients' | 'seats', number: string): readonly string[] => {
     const [was, is] = [before[side].get(number), now[side].get(number)];
     if (is?.progress !== 'up') return [`${number}: lost by ${side}`];
@@ -112,23 +112,27 @@ async function findIll(ward: Ward, { talking, held, queued }: Scene): Promise<re
   ];
 }
 
-/** @returns how long it took @throws who does not hear anybody after all that time */
-async function waitUntilWell(ward: Ward, scene: Scene, when: string): Promise<number> {
+/**
+ * Waits until every party receives audio again.
+ * @returns The time this took, in milliseconds.
+ * @throws Error that lists the affected parties if the timeout expires.
+ */
+async function waitForRecovery(ward: Ward, scene: Scene, when: string): Promise<number> {
   const startMs = clock.monotonicMs();
   for (;;) {
-    const ill = await findIll(ward, scene);
+    const broken = await findBrokenCalls(ward, scene);
     const passedMs = clock.monotonicMs() - startMs;
-    if (ill.length === 0) return passedMs;
-    if (passedMs > HEARD_MS_MAX) throw new Error(`${when}: ${ill.join(', ')}`);
+    if (broken.length === 0) return passedMs;
+    if (passedMs > RECOVERY_TIMEOUT_MS) throw new Error(`${when}: ${broken.join(', ')}`);
   }
 }
 
-async function suffer(box: Box, ward: Ward, scene: Scene, fault: Fault): Promise<number> {
+async function injectFault(box: Box, ward: Ward, scene: Scene, fault: Fault): Promise<number> {
   await fault.run(box);
-  const healedMs = await waitUntilWell(ward, scene, fault.words);
-  await box.returnHome();
+  const healedMs = await waitForRecovery(ward, scene, fault.words);
+  await box.failBackAll();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 40_000 });
-  await waitUntilWell(ward, scene, `${fault.words}, and when all was in step`);
+  await waitForRecovery(ward, scene, `${fault.words}, and when all was in step`);
   return healedMs;
 }
 
@@ -143,7 +147,7 @@ export async function run(context: BenchContext): Promise<void> {
     for (let count = 1; count <= context.trials; count += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) break;
       const fault = drawFault(rng);
-      const healedMs = await suffer(box, ward, scene, fault);
+      const healedMs = await injectFault(box, ward, scene, fault);
       context.add('healedMs', healedMs);
       context.add('faults', SIZE.talking + SIZE.held + SIZE.queued);
       context.say(`${String(count)}: ${fault.words}: ${(healedMs / 1000).toFixed(1)} s`);

@@ -1,6 +1,6 @@
 /**
- * What takes longer than a test may: starts and stops in a row that leave nothing, then a long watch beside processes
- * that take every core, in which no leader and no address may change.
+ * Lab checks that take too long for a test. Repeated starts and stops must leave nothing behind. Then the site is
+ * observed while other processes saturate every core; neither the store leader nor the owner of any address may change.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { diesWithParent } from '../../ops/lab/shell.js';
@@ -30,7 +30,7 @@ export const trials = { full: 20, quick: 2 };
 
 const HOGS = 4;
 const WATCH_MS = { full: 600_000, quick: 30_000 };
-const LOOK_MS = 2000;
+const POLL_INTERVAL_MS = 2000;
 
 async function cycle(context: BenchContext): Promise<void> {
   const { box, said } = makeTestBox();
@@ -60,12 +60,12 @@ function startHogs(): ChildProcess[] {
 
 interface Seen {
   readonly term: number;
-  /** Generation and holder of each service address as both partners know them: `a: 1 a, 1 a`. */
+  /** Generation and holder of each service address as seen by both partners, for example `a: 1 a, 1 a`. */
   readonly owners: string;
 }
 
-/** undefined when something does not answer. */
-async function look(box: Box): Promise<Seen | undefined> {
+/** Reads the Raft term and the address owners. Returns undefined if a node does not respond or there is no leader. */
+async function poll(box: Box): Promise<Seen | undefined> {
   try {
     const leader = await findLeader(box);
     const known = (await Promise.all(SITE_NODES.map((id) => box.ownership(id)))).flat();
@@ -80,7 +80,7 @@ async function look(box: Box): Promise<Seen | undefined> {
   }
 }
 
-/** A watch that saw little proves little. */
+/** Minimum share of successful polls. With fewer, the observation proves little. */
 const ANSWERED_MIN = 0.8;
 
 async function watch(context: BenchContext, watchMs: number): Promise<void> {
@@ -89,27 +89,27 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
   try {
     await box.start();
     await until('everything is in sync', () => isEverythingInSync(box), 30_000);
-    const first = await look(box);
+    const first = await poll(box);
     if (first === undefined) throw new Error('the box does not answer');
     hogs.push(...startHogs());
     const startMs = clock.monotonicMs();
-    const looks: (Seen | undefined)[] = [];
+    const polls: (Seen | undefined)[] = [];
     while (clock.monotonicMs() - startMs < watchMs && !context.signal.aborted) {
-      await clock.sleep(LOOK_MS);
-      looks.push(await look(box));
+      await clock.sleep(POLL_INTERVAL_MS);
+      polls.push(await poll(box));
     }
     for (const hog of hogs.splice(0)) hog.kill('SIGKILL');
-    await until('the box answers', async () => (await look(box)) !== undefined, 10_000);
-    looks.push(await look(box));
-    const answered = looks.filter((seen) => seen !== undefined);
+    await until('the lab site responds', async () => (await poll(box)) !== undefined, 10_000);
+    polls.push(await poll(box));
+    const answered = polls.filter((seen) => seen !== undefined);
     context.add('watchedSeconds', (clock.monotonicMs() - startMs) / 1000);
-    context.add('answeredLooks', (100 * answered.length) / looks.length);
+    context.add('answeredLooks', (100 * answered.length) / polls.length);
     context.add('termChanges', new Set([first, ...answered].map(({ term }) => term)).size - 1);
     context.add('addressMoves', new Set([first, ...answered].map(({ owners }) => owners)).size - 1);
     const moved = answered.find(({ term, owners }) => term !== first.term || owners !== first.owners);
     if (moved !== undefined)
       throw new Error(`something moved under load: ${JSON.stringify({ first, moved })}`);
-    if (answered.length < ANSWERED_MIN * looks.length) throw new Error('the box was seldom seen');
+    if (answered.length < ANSWERED_MIN * polls.length) throw new Error('the box was seldom seen');
     if (said.length > 0) throw new Error(`the box said: ${said.join('; ')}`);
   } finally {
     for (const hog of hogs) hog.kill('SIGKILL');

@@ -1,13 +1,13 @@
 /**
- * Nodes die over and over with calls in every state: each call has one closed record, and when all have ended nothing is
- * left of any of them, at the engine, at the relay, in live state.
+ * Kills nodes repeatedly while they have calls in every state. Afterwards every call must have exactly one closed CDR,
+ * and nothing may remain in the SIP engine, in rtpengine or in live state.
  */
 import type { Box } from '../../ops/lab/box.js';
 import type { Metrics } from '../bench/figures.js';
 import type { BenchContext } from '../bench/frame.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { queryStore } from '../support/box/store-query.js';
-import { askRedis, SITE_NODES, until, type SiteNodeId } from '../support/box/test-box.js';
+import { runRedisCommand, SITE_NODES, until, type SiteNodeId } from '../support/box/test-box.js';
 import { Ward } from '../support/box/ward.js';
 
 export const name = 'takeover';
@@ -32,8 +32,8 @@ export const quickMs = 8 * 60_000;
 
 const SIZE = { talking: 12, held: 4, ringing: 2, queued: 4 };
 const TRIAL_MS_MAX = 90_000;
-const LEFT_MS_MAX = 100_000;
-const FACTS = ['facts/call', 'facts/queueEntry'] as const;
+const CLEANUP_TIMEOUT_MS = 100_000;
+const RECORD_KEYS = ['facts/call', 'facts/queueEntry'] as const;
 
 async function countRecords(box: Box): Promise<{ readonly all: number; readonly open: number }> {
   const sql = "SELECT count(*), count(*) - count(ended_wall_ms) FROM calls WHERE caller LIKE '%1390%'";
@@ -41,14 +41,14 @@ async function countRecords(box: Box): Promise<{ readonly all: number; readonly 
   return { all: Number(row[0]), open: Number(row[1]) };
 }
 
-/** What one node has of calls that are over, by where it is. */
+/** Counts what a node still holds for ended calls: dialogs, live-state records and rtpengine sessions. */
 async function leftAt(box: Box, node: SiteNodeId): Promise<Readonly<Record<string, number>>> {
-  const { dialogs } = (await box.askEngine(node, 'status')) as {
+  const { dialogs } = (await box.requestEngine(node, 'status')) as {
     readonly dialogs: Readonly<Record<string, number>>;
   };
-  const redis = (...words: readonly string[]): Promise<string> => askRedis(box, node, 6379, ...words);
-  const facts = await Promise.all(FACTS.map(async (key) => Number(await redis('HLEN', key))));
-  // The relay writes its calls into databases of their own.
+  const redis = (...words: readonly string[]): Promise<string> => runRedisCommand(box, node, 6379, ...words);
+  const facts = await Promise.all(RECORD_KEYS.map(async (key) => Number(await redis('HLEN', key))));
+  // rtpengine stores its sessions in separate Redis databases.
   const keyspace = await redis('INFO', 'keyspace');
   const sessions = [...keyspace.matchAll(/^db([1-9]\d*):keys=(\d+)/gm)].map((match) => Number(match[2]));
   const sum = (some: readonly number[]): number => some.reduce((total, one) => total + one, 0);
@@ -64,7 +64,7 @@ async function judge(context: BenchContext, box: Box, ward: Ward): Promise<void>
     const { all, open } = await countRecords(box);
     return open === 0 && all === ward.patientCount;
   };
-  await until('each call has a closed record', isClosed, LEFT_MS_MAX).catch(() => undefined);
+  await until('every call has a closed CDR', isClosed, CLEANUP_TIMEOUT_MS).catch(() => undefined);
   const { all, open } = await countRecords(box);
   context.add('openRecords', open);
   context.add('wrongRecords', Math.abs(all - ward.patientCount));
@@ -74,7 +74,7 @@ async function judge(context: BenchContext, box: Box, ward: Ward): Promise<void>
     left = await Promise.all(SITE_NODES.map((node) => leftAt(box, node)));
     return count() === 0;
   };
-  await until('nothing is left', isEmpty, LEFT_MS_MAX).catch(() => undefined);
+  await until('no call state remains', isEmpty, CLEANUP_TIMEOUT_MS).catch(() => undefined);
   context.add('leftovers', count());
   if (open > 0 || all !== ward.patientCount || count() > 0)
     throw new Error(`${String(ward.patientCount)} calls: ${JSON.stringify({ all, open, left })}`);

@@ -12,12 +12,12 @@ story(
     const phone = await site.logInAgent('8006', 'b');
     const call = await site.answer(phone, callerLeg);
 
-    assert.is(await lab.phones.order({ do: 'hold', call: call.agentLeg, isHolding: true }), 200);
+    assert.is(await lab.phones.command({ do: 'hold', call: call.agentLeg, isHolding: true }), 200);
     await site.hearsMusic(callerLeg);
-    assert.is(await lab.phones.order({ do: 'hold', call: call.agentLeg, isHolding: false }), 200);
-    await lab.talk(call.caller, call.agent);
+    assert.is(await lab.phones.command({ do: 'hold', call: call.agentLeg, isHolding: false }), 200);
+    await lab.waitForTwoWayAudio(call.caller, call.agent);
 
-    await lab.phones.order({ do: 'hangUp', call: call.agentLeg });
+    await lab.phones.command({ do: 'hangUp', call: call.agentLeg });
     await lab.until(lab.trunk, 'carrier', callerLeg, isOver, 'the caller receives a BYE');
     assert.equal(await site.endReasons('13800130001'), ['completed']);
   },

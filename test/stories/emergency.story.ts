@@ -14,6 +14,6 @@ story('a queued caller who presses 1 reaches the seat reserved for emergencies',
   const phone = await site.logInAgent('8001');
   const callerLeg = await site.dial(MAIN_NUMBER, '13800130103');
   await site.hearsMusic(callerLeg);
-  await site.lab.trunk.order({ do: 'press', call: callerLeg, keys: '1' });
+  await site.lab.trunk.command({ do: 'press', call: callerLeg, keys: '1' });
   await site.answer(phone, callerLeg);
 });

@@ -15,9 +15,9 @@ story('calls that arrived while a node was off move to it on failback', async (s
 
   await site.untilCallCount('a', 2);
   await site.untilCallCount('b', 0);
-  await lab.talk(connected.caller, connected.agent);
+  await lab.waitForTwoWayAudio(connected.caller, connected.agent);
   await site.hearsMusic(queued);
-  await lab.phones.order({ do: 'hangUp', call: connected.agentLeg });
+  await lab.phones.command({ do: 'hangUp', call: connected.agentLeg });
   await lab.until(lab.trunk, 'carrier', connected.callerLeg, isOver, 'the caller receives a BYE');
   await site.answer(await site.logInAgent('8006'), queued);
 });

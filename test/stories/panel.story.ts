@@ -11,7 +11,7 @@ story(
     t.defer(() => browser.close());
     const { page } = browser;
     await page.goto(`https://${SERVICE_ADDRESSES.b}:8443/`);
-    await browser.makeFirst(await readFirstCode(site.box, 'b'));
+    await browser.createFirstAccount(await readFirstCode(site.box, 'b'));
 
     await site.dial(MAIN_NUMBER, '13800130501');
     const waiting = page.locator('.queue', { hasText: '总机' }).locator('.queue-waiting');

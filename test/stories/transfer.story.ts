@@ -8,7 +8,7 @@ story('a blind transfer connects the caller to an SRTP phone on the other node',
   const target = await site.registerPhone('8012', 'b', { isSecure: true });
   const { callerLeg, agentLeg } = await site.answer(phone, await site.dial(MAIN_NUMBER, '13800130201'));
 
-  assert.is(await lab.phones.order({ do: 'refer', call: agentLeg, to: target.extension }), 202);
+  assert.is(await lab.phones.command({ do: 'refer', call: agentLeg, to: target.extension }), 202);
   await site.answer(target, callerLeg);
 
   const { referred } = await lab.until(

@@ -1,18 +1,19 @@
 /**
- * uvu/assert, counted: a test that never asserts anything cannot fail and is therefore failed by spec.ts. Two of
- * its functions are made strict, because raw they pass for any error: `throws(fn, 'text')` takes the text as the
- * message of the assertion, and `throws(fn, Error)` calls `Error(...)`, which is truthy.
+ * Wraps uvu/assert to count assertions, so that spec.ts can fail a test that asserts nothing.
+ *
+ * It also makes two usages strict that would otherwise pass for any error: `throws(fn, 'text')` treats the text as the
+ * assertion message, and `throws(fn, Error)` calls `Error(...)`, which is truthy.
  */
 import * as uvuAssert from 'uvu/assert';
 
 let count = 0;
 
-/** How many assertions were made in this process so far. */
+/** Returns the number of assertions made in this process so far. */
 export function assertionCount(): number {
   return count;
 }
 
-/** For helpers that check something on their own (waitFor). */
+/** Counts an assertion on behalf of a helper that does its own checking, such as `waitFor`. */
 export function countAssertion(): void {
   count += 1;
 }
@@ -47,12 +48,12 @@ function countedThrows(check: AnyFunction): AnyFunction {
   };
 }
 
-/** The functions of a namespace; `is` and `not` are functions and namespaces at once (`is.not`, `not.equal`). */
+/** Wraps every function of a namespace. `is` and `not` are both functions and namespaces (`is.not`, `not.equal`). */
 function countedMembers(namespace: object): Record<string, AnyFunction> {
   const members: Record<string, AnyFunction> = {};
   for (const [name, check] of Object.entries(namespace) as [string, AnyFunction][]) {
     const wrap = name === 'throws' ? countedThrows : counted;
-    // uvu has `not.ok = not`: no members of its own, or this would never end.
+    // uvu defines `not.ok = not`. Do not descend into it, or the recursion would never end.
     const inner = check === namespace ? {} : countedMembers(check);
     members[name] = Object.assign(wrap(check), inner);
   }
@@ -61,7 +62,7 @@ function countedMembers(namespace: object): Record<string, AnyFunction> {
 
 const { Assertion, ...checks } = uvuAssert;
 
-// The annotation is needed at every use: TypeScript takes assertion functions only from declared names.
+// TypeScript accepts assertion functions only through explicitly typed names, so every alias needs this annotation.
 export const assert: typeof uvuAssert = { Assertion, ...countedMembers(checks) } as never;
 
 function matches(error: unknown, expects: ErrorMatcher): boolean {
@@ -71,9 +72,9 @@ function matches(error: unknown, expects: ErrorMatcher): boolean {
 }
 
 /**
- * The asynchronous `assert.throws`.
- * @param expects a pattern for the message, an error class, or a predicate
- * @returns what was thrown, for further assertions
+ * The asynchronous counterpart of `assert.throws`.
+ * @param expects A pattern for the message, an error class or a predicate.
+ * @returns The thrown value, for further assertions.
  */
 export async function assertRejects(
   work: Promise<unknown> | (() => Promise<unknown>),

@@ -1,7 +1,8 @@
 /**
- * A systemd of its own for a test, booted in namespaces over a copy of this machine's file system that vanishes with
- * it. It must not change the machine: kernel settings and /sys are read-only to it, /dev is its own, it may neither
- * load modules nor set the clock, and services that do such things at a boot are masked.
+ * Boots a private systemd for a test, in its own namespaces and on a temporary overlay of the host's file system.
+ *
+ * It must not affect the host: kernel settings and /sys are read-only, /dev is private, it cannot load modules or set
+ * the clock, and the boot services that would do so are masked.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +17,7 @@ import { notYet, waitFor } from './wait.js';
 
 const SYSTEMD = '/lib/systemd/systemd';
 
-/** Arguments: state folder, then pairs of a path outside and the path inside at which it is shown. */
+/** The boot script. Arguments: the state directory, then pairs of a host path and its mount point in the container. */
 const BOOT = `
 set -e
 state=$1; root=$1/root; shift
@@ -62,11 +63,11 @@ exec setpriv --bounding-set -sys_module,-sys_time,-sys_rawio,-sys_boot \\
 `;
 
 export interface BootedSystemd {
-  /** Runs a program inside, in all its namespaces. */
+  /** Runs a program in all namespaces of the container. */
   run(...command: readonly [string, ...string[]]): Promise<string>;
 }
 
-/** Where version 2 of control groups is mounted, if it is. */
+/** Returns the cgroup v2 mount point, or undefined if there is none. */
 async function findControlGroups(): Promise<string | undefined> {
   const mounts = (await readFile('/proc/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   return mounts.find(([, , type]) => type === 'cgroup2')?.[1];
@@ -90,7 +91,7 @@ async function prepare(t: TestContext, clock: Clock, files: readonly RenderedFil
   return state;
 }
 
-/** The first process of the namespaces, once systemd has booted there. */
+/** Waits for systemd to boot and returns the host PID of the container's init process. */
 async function waitForBoot(outerPid: number, clock: Clock, output: () => string): Promise<string> {
   return waitFor(
     'systemd has booted',
@@ -107,13 +108,13 @@ async function waitForBoot(outerPid: number, clock: Clock, output: () => string)
 
 export interface BootOptions {
   readonly clock: Clock;
-  /** Files put in place before the boot. */
+  /** Files to install before booting. */
   readonly files: readonly RenderedFile[];
-  /** Paths of this machine, and where they are shown inside. */
+  /** Bind mounts: maps each host path to its path in the container. */
   readonly shown: Readonly<Record<string, string>>;
 }
 
-/** Skips the test where systemd or what it needs does not exist. Ends with the test. */
+/** Boots systemd and stops it when the test ends. Skips the test if systemd or cgroup v2 is unavailable. */
 export async function bootSystemd(t: TestContext, options: BootOptions): Promise<BootedSystemd> {
   const { clock, files, shown } = options;
   await access(SYSTEMD).catch(() => t.skip(`${SYSTEMD} does not exist (package systemd)`));
@@ -122,7 +123,7 @@ export async function bootSystemd(t: TestContext, options: BootOptions): Promise
   const state = await prepare(t, clock, files);
   const group = join(groups, `wardline-test-${String(process.pid)}`);
   await mkdir(group);
-  t.defer(() => waitFor('its control group is empty', () => removeControlGroup(group).then(() => true)));
+  t.defer(() => waitFor('the control group is empty', () => removeControlGroup(group).then(() => true)));
 
   const namespaces = ['--pid', '--mount', '--net', '--uts', '--ipc', '--cgroup'];
   const unshare = ['unshare', ...namespaces, '--fork', '--kill-child', 'sh', '-c', BOOT, 'sh', state];

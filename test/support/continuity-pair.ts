@@ -18,7 +18,7 @@ import { findFreePortRange } from './free-port.js';
 export const clock = new RealClock();
 export const log = openLog({ name: 'test', level: 'silent' });
 
-/** Two nodes' ports, and what can happen to the live state of the first. */
+/** The ports of two nodes, with failure injection for the first node's Redis. */
 export interface Pair {
   readonly a: ContinuityPort;
   readonly b: ContinuityPort;
@@ -41,7 +41,7 @@ export async function openFakes(): Promise<Pair> {
   };
 }
 
-/** One Redis on loopback, which can be ended, begun again and stopped as if it hung. */
+/** A Redis on loopback that can be killed, restarted and suspended. */
 export class TestRedis {
   readonly port: number;
   readonly #words: readonly string[];
@@ -75,7 +75,7 @@ export class TestRedis {
   }
 }
 
-/** A relay to a Redis: what is sent while it holds arrives when it lets go, though the sender has gone meanwhile. */
+/** A TCP proxy to Redis. Data sent while it is held is delivered on release, even if the sender has disconnected. */
 export async function openSlowLine(
   t: TestContext,
   redisPort: number,
@@ -111,7 +111,7 @@ interface RedisPair extends Pair {
   readonly a: RedisContinuity;
   readonly b: RedisContinuity;
   readonly ownOfA: TestRedis;
-  /** At node B. */
+  /** Runs on node B. */
   readonly replicaOfA: TestRedis;
 }
 
@@ -121,7 +121,10 @@ interface RigOptions {
   readonly continuity?: Partial<RedisContinuityOptions>;
 }
 
-/** A's own Redis and its replica at B are real; the other two of a site are not needed: B's port reads the replica. */
+/**
+ * Starts node A's primary and its replica on B. A site's other two instances are not needed, because B's port only
+ * reads the replica.
+ */
 export async function openRedis(t: TestContext, options: RigOptions = {}): Promise<RedisPair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true, force: true }));

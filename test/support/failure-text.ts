@@ -1,4 +1,4 @@
-/** A thrown value as a person wants to read it. */
+/** Formats a thrown value for the test report. */
 import { inspect } from 'node:util';
 
 function inspected(value: unknown): string {
@@ -9,7 +9,7 @@ function inspected(value: unknown): string {
   }
 }
 
-/** Frames of Node and of the wrapper say nothing about the test. */
+/** Removes the stack frames of Node and of the test wrapper, which say nothing about the test. */
 function withoutForeignFrames(text: string): string {
   return text
     .split('\n')
@@ -20,8 +20,8 @@ function withoutForeignFrames(text: string): string {
 const ACTUAL_SHOWN = 4000;
 
 /**
- * The difference that uvu/assert attaches, without its colours when nobody sees them. It attaches none to a text that
- * does not match: then the end of that text.
+ * Returns the diff that uvu/assert attaches to an error. A failed text match has no diff, so the end of the actual text
+ * is returned instead.
  */
 function detailsOf(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';

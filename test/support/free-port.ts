@@ -1,12 +1,12 @@
 /**
- * A port for a daemon that cannot choose one itself. The kernel picks it: a number drawn from its range of outgoing
- * connections (`ip_local_port_range`) may be held by one that ended a minute ago.
+ * Finds a port for a daemon that cannot choose its own. The kernel picks it, because a random port in the ephemeral
+ * range (`ip_local_port_range`) may still be held by a connection that closed a minute ago.
  */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 
-/** A TCP port of the loopback on which nobody listens. */
+/** Returns a free TCP port on the loopback interface. */
 export async function findFreePort(host = '127.0.0.1'): Promise<number> {
   const server = createServer().listen(0, host);
   await once(server, 'listening');

@@ -1,4 +1,4 @@
-/** A WAV file of 16 bit PCM, as people and their programs write it: one channel, 8 kHz. */
+/** Encodes samples as an ordinary WAV file: 16-bit PCM, mono, 8 kHz. */
 export function writePcmWav(samples: Int16Array): Buffer {
   const file = Buffer.alloc(44 + samples.length * 2);
   file.write('RIFF', 0);

@@ -1,4 +1,4 @@
-/** The processes of one group, so that a test file takes nothing of itself into the next one. */
+/** Lists and signals the members of a process group, so that no process of one test file survives into the next. */
 import { readdirSync, readFileSync } from 'node:fs';
 
 function readText(path: string): string {
@@ -9,13 +9,13 @@ function readText(path: string): string {
   }
 }
 
-/** proc(5), /proc/pid/stat: after the name in parentheses come state, parent and group. */
+/** In /proc/pid/stat, the parenthesised name is followed by state, parent PID and process group (proc(5)). */
 function groupIfAlive(stat: string): number | undefined {
   const [state, , group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return state === undefined || 'ZX'.includes(state) ? undefined : Number(group);
 }
 
-/** Command lines of the living members; the dead that nobody has waited for yet do not count. */
+/** Returns the PID and command line of each running member. Zombies are excluded. */
 export function livingGroupMembers(groupId: number): string[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -26,7 +26,7 @@ export function livingGroupMembers(groupId: number): string[] {
     });
 }
 
-/** Signals every member; a group that is gone already is no error. */
+/** Signals every member of the group. Does nothing if the group no longer exists. */
 export function signalGroup(groupId: number, signal: NodeJS.Signals): void {
   try {
     process.kill(-groupId, signal);

@@ -1,9 +1,9 @@
-/** The project as its own quality tests see it: its root, and its files as text. */
+/** Gives the code-quality tests the project root and the text of the project's files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Path relative to the project -> text; a file that is not text has the empty text. */
+/** File contents keyed by project-relative path. Binary files map to an empty string. */
 export type ProjectFiles = ReadonlyMap<string, string>;
 
 function findProjectRoot(): string {
@@ -16,10 +16,10 @@ function findProjectRoot(): string {
   return folder;
 }
 
-/** The folder with package.json, from the sources and from the compiled tree alike. */
+/** The directory that contains package.json, whether the tests run from source or compiled. */
 export const projectRoot = findProjectRoot();
 
-/** Links to them, too. */
+/** Directories to skip. Symbolic links with these names are skipped too. */
 const SKIPPED = new Set(['node_modules', 'dist', 'artefacts', '.git']);
 const TEXT_FILE = /([.]([cm]?[jt]sx?|json|md|sh|html|css|ya?ml)|(^|[/])[^.]+)$/;
 
@@ -31,7 +31,7 @@ function pathsBelow(folder: string, prefix: string): string[] {
   });
 }
 
-/** All files of the project, without what is installed or built. */
+/** Reads all project files except dependencies and build output. */
 export function readProjectFiles(root: string = projectRoot): ProjectFiles {
   return new Map(
     pathsBelow(root, '')

@@ -1,4 +1,4 @@
-/** A program as a person starts it: what it prints, how it ends. */
+/** Runs a program as a user would, and captures its output and exit code. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { TestContext } from './spec.js';
@@ -11,17 +11,17 @@ export interface Ended {
 
 export class RunningProgram {
   readonly child: ChildProcess;
-  /** Of both streams. */
+  /** Combined stdout and stderr. */
   output = '';
 
   constructor(command: string, words: readonly string[]) {
-    // In a session of its own, as under npm start.
+    // Run it in its own session, as `npm start` does.
     this.child = spawn(command, words, { detached: true });
     for (const stream of [this.child.stdout, this.child.stderr])
       stream?.setEncoding('utf8').on('data', (chunk: string) => (this.output += chunk));
   }
 
-  /** Ends it with the test, whatever happens. */
+  /** Sends `signal` and waits for the program to exit when the test ends, even if the test fails. */
   endWith(t: TestContext, signal: NodeJS.Signals): this {
     t.defer(async () => {
       this.child.kill(signal);
@@ -37,7 +37,7 @@ export class RunningProgram {
 
   async shows(pattern: RegExp, deadlineMs = 20_000): Promise<void> {
     await waitFor(
-      `the output has ${String(pattern)}`,
+      `the output matches ${String(pattern)}`,
       () => pattern.test(this.output) || notYet(this.output.slice(-800)),
       { deadlineMs },
     );

@@ -1,6 +1,9 @@
-/** One multiplier for every deadline of the tests, for machines slower than the reference (WARDLINE_TEST_SLOWNESS). */
+/** WARDLINE_TEST_SLOWNESS multiplies every test deadline, for machines slower than the reference machine. */
 
-/** @throws RangeError when the text is not a number from 0.1 to 100 */
+/**
+ * Parses the multiplier, which defaults to 1.
+ * @throws RangeError if the text is not a number from 0.1 to 100.
+ */
 export function parseSlowness(text: string | undefined): number {
   if (text === undefined || text === '') return 1;
   const factor = Number(text);
@@ -10,7 +13,7 @@ export function parseSlowness(text: string | undefined): number {
   return factor;
 }
 
-/** Milliseconds as written in a test -> milliseconds on this machine. */
+/** Scales a deadline for this machine. */
 export function scaledMs(deadlineMs: number): number {
   return deadlineMs * parseSlowness(process.env['WARDLINE_TEST_SLOWNESS']);
 }

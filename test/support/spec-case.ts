@@ -1,8 +1,8 @@
 /**
- * One test: its context, its deadline and its clean-up. Knows nothing of uvu or of the process.
+ * Runs one test with its context, deadline and cleanup. Independent of uvu and of the process.
  *
- * Order of events: body (or its deadline, which aborts `signal`), then the clean-ups in reverse order of their
- * registration, whatever happened before. Every failure is kept; the first one stays first.
+ * The body runs until it finishes or its deadline aborts `signal`. The cleanups then always run, in reverse order of
+ * registration. All failures are reported, in the order in which they occurred.
  */
 import { seededRng, type Rng } from '../../cluster/base/rng.js';
 import { assertionCount } from './assert.js';
@@ -10,14 +10,17 @@ import { failureText } from './failure-text.js';
 import type { CaseResult } from './test-result.js';
 
 export interface TestContext {
-  /** Registers a clean-up; they run in reverse order, also after a failure or the deadline. */
+  /** Registers a cleanup. Cleanups run in reverse order, even after a failure or timeout. */
   readonly defer: (cleanUp: () => unknown) => void;
-  /** Aborted at the deadline, and when the test is over. */
+  /** Aborted at the deadline or when the test ends. */
   readonly signal: AbortSignal;
-  /** The same numbers for the same seed and test name, whatever ran before. */
+  /** A random generator determined by the seed and the test name, regardless of which tests ran before. */
   readonly rng: Rng;
   readonly seed: string;
-  /** Ends the test as skipped. @param reason what is missing here, as it shall appear in the summary */
+  /**
+   * Ends the test as skipped.
+   * @param reason What is missing on this machine. It appears in the summary.
+   */
   readonly skip: (reason: string) => never;
 }
 
@@ -27,15 +30,15 @@ export interface CaseOptions {
   readonly suite: string;
   readonly name: string;
   readonly seed: string;
-  /** Real milliseconds for the body. */
+  /** Timeout for the body, in real milliseconds. */
   readonly deadlineMs: number;
-  /** Real milliseconds for each clean-up. */
+  /** Timeout for each cleanup, in real milliseconds. */
   readonly cleanUpDeadlineMs: number;
 }
 
 class SkipMarker extends Error {}
 
-/** Rejects when `work` has not settled in time; `onLate` runs first. What `work` does later is ignored. */
+/** Rejects with the result of `onLate` if `work` does not settle in time. Any later outcome of `work` is ignored. */
 async function within(
   deadlineMs: number,
   work: () => unknown,
@@ -57,7 +60,10 @@ async function within(
   }
 }
 
-/** A running test; `interrupt` is for errors that come out of no promise of it (an event handler, a timer). */
+/**
+ * A running test. `interrupt` fails it with an error raised outside its promise chain, such as in an event handler or
+ * timer.
+ */
 export class SpecCase {
   readonly context: TestContext;
   readonly #options: CaseOptions;
@@ -95,7 +101,7 @@ export class SpecCase {
     else this.#interrupt(error);
   }
 
-  /** Runs the body only; failures are kept for `result`. */
+  /** Runs only the body. Failures are recorded for `result`. */
   async runBody(body: TestBody): Promise<void> {
     const { deadlineMs } = this.#options;
     const onLate = (): Error => {
@@ -110,7 +116,7 @@ export class SpecCase {
     }
   }
 
-  /** Runs the clean-ups, newest first, one after the other. */
+  /** Runs the cleanups sequentially, newest first. */
   async cleanUp(): Promise<void> {
     if (!this.#abort.signal.aborted) this.#abort.abort(new Error('the test is over'));
     for (let next = this.#cleanUps.pop(); next !== undefined; next = this.#cleanUps.pop()) {
@@ -125,7 +131,7 @@ export class SpecCase {
     this.#isOver = true;
   }
 
-  /** Notes a failure found by the caller. */
+  /** Records a failure detected by the caller. */
   fail(text: string): void {
     this.#failures.push(text);
   }
@@ -154,7 +160,7 @@ export class SpecCase {
       this.#cleanUps.push(cleanUp);
       return;
     }
-    // The body went on after its deadline and has just opened something that nobody would close any more.
+    // The body kept running after its deadline and opened a resource that would otherwise never be closed.
     cleanUp();
     throw new Error(`"${this.#options.name}" registered a clean-up after it was over`);
   }
@@ -166,7 +172,10 @@ export class SpecCase {
   }
 }
 
-/** Body, clean-up and verdict of one test. @param specCase made by the caller, who may interrupt it meanwhile */
+/**
+ * Runs the body and cleanups of one test and returns its result.
+ * @param specCase Created by the caller, which may interrupt it while it runs.
+ */
 export async function runCase(specCase: SpecCase, body: TestBody): Promise<CaseResult> {
   const startMs = performance.now();
   const assertionsBefore = assertionCount();

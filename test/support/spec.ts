@@ -1,17 +1,17 @@
 /**
- * The one way to write a test: uvu underneath, with the situations closed in which raw uvu passes silently
- * (a `before` that throws, a forgotten `run`, a left-over `.only`, a thrown non-Error, an `after.each` that throws,
- * a test that never resolves, a handle that is never closed). test/unit/support/spec.test.ts holds one proof each.
+ * The test API used by every test file. It wraps uvu and fails in the cases where plain uvu passes silently: a `before`
+ * that throws, a forgotten `run`, a leftover `.only`, a thrown non-Error, an `after.each` that throws, a test that
+ * never resolves, and a handle that is never closed. test/unit/support/spec.test.ts has a test for each.
  *
  *   spec('the offer queue', (it, before) => {
- *     it('gives a call to the call-taker who has waited longest', (t) => { ... assert.is(...) });
+ *     it('offers a call to the longest-idle agent', (t) => { ... assert.is(...) });
  *   });
  *
- * Nothing has to be started: the specs run once the file has been evaluated, one after the other. The process ends
- * with 0 only when every test passed or was skipped with a reason, and at least one exists.
+ * Specs run automatically and sequentially once the file has been evaluated. The process exits with 0 only if there is
+ * at least one test and every test passed or was skipped with a reason.
  *
- * Environment: WARDLINE_SEED (repeat the random numbers of an earlier run), WARDLINE_TEST_SLOWNESS (multiplies
- * deadlines), WARDLINE_TEST_RESULT (path for the result as one JSON document, see test-result.ts).
+ * Environment: WARDLINE_SEED (repeats the random numbers of an earlier run), WARDLINE_TEST_SLOWNESS (multiplies
+ * deadlines), WARDLINE_TEST_RESULT (path of the JSON result file; see test-result.ts).
  */
 import { nextUvuSuite } from './uvu-deferred.js';
 import { randomBytes } from 'node:crypto';
@@ -27,7 +27,7 @@ export { assert, assertRejects } from './assert.js';
 export type { TestBody, TestContext } from './spec-case.js';
 
 export interface SpecOptions {
-  /** For the body of a test; default 10 s. Multiplied by WARDLINE_TEST_SLOWNESS. */
+  /** Timeout for a test body. Defaults to 10 s and is multiplied by WARDLINE_TEST_SLOWNESS. */
   readonly deadlineMs?: number;
 }
 
@@ -51,12 +51,12 @@ const resultPath = process.env['WARDLINE_TEST_RESULT'];
 delete process.env['WARDLINE_TEST_RESULT'];
 
 const results: CaseResult[] = [];
-const strays = new Set<unknown>();
+const uncaughtErrors = new Set<unknown>();
 const resourcesAtStart = process.getActiveResourcesInfo();
 const startMs = performance.now();
 let specCount = 0;
 let running: SpecCase | undefined;
-/** Why no further test shall start, once somebody asked this process to stop. */
+/** Set when the process receives a stop signal. No further test starts after that. */
 let stopReason: Error | undefined;
 let phase: 'loading' | 'running' | 'draining' | 'ended' = 'loading';
 
@@ -64,7 +64,7 @@ function report(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** A failure that belongs to no test, but has to be counted as one. */
+/** Records a failure that belongs to no test as a failed test. */
 function failFile(suite: string, name: string, text: string): void {
   results.push({ suite, name: `(${name})`, status: 'failed', durationMs: 0, text });
   report(`  FAIL ${suite} (${name})\n    ${text.replaceAll('\n', '\n    ')}`);
@@ -81,7 +81,7 @@ interface Registered {
   readonly body: TestBody;
 }
 
-/** The tests of one spec, as `define` registers them, with the mistakes that can be made meanwhile. */
+/** Collects the tests that `define` registers for one spec, and reports mistakes in the definition. */
 class SpecBuilder {
   readonly title: string;
   readonly tests: Registered[] = [];
@@ -133,12 +133,13 @@ class SpecBuilder {
 function noteResult(result: CaseResult): void {
   results.push(result);
   if (result.status !== 'failed') return;
-  // Ours, not the one that was thrown: uvu's formatter stops the suite on errors it does not expect.
+  // Throw a new error instead of the original, because uvu's formatter aborts the suite on errors that it does not
+  // expect.
   const text = `${result.text}\n(again with WARDLINE_SEED=${seed})`.replaceAll('\n', '\n    ');
   throw Object.assign(new Error(text), { stack: '' });
 }
 
-/** The hooks around all tests of one spec: one context for the befores, cleaned up after the last test. */
+/** Runs the hooks of one spec. All `before` hooks share one context, which is cleaned up after the last test. */
 class SpecFrame {
   readonly #builder: SpecBuilder;
   readonly #case: SpecCase;
@@ -161,12 +162,15 @@ class SpecFrame {
     }
   }
 
-  /** Clean-ups belong to the frame, which outlives the hook; deadline and skip are the hook's own. */
+  /** Cleanups are registered on the frame, which outlives the hook. Deadline and skip belong to the hook. */
   #hookContext(hook: TestContext): TestContext {
     return { ...hook, defer: this.#case.context.defer, rng: this.#case.context.rng };
   }
 
-  /** How every test ends because of a before; undefined when they may run. */
+  /**
+   * Returns the result for a test that must not run because a `before` hook did not pass or the process is stopping.
+   * Returns undefined if it may run.
+   */
   verdictOn(sentence: string): CaseResult | undefined {
     if (stopReason !== undefined) {
       const text = stopReason.message;
@@ -213,7 +217,7 @@ type DefineSpec = (it: Define, before: DefineBefore) => void;
 
 /**
  * Defines a group of tests.
- * @param title what is tested, as a noun; the tests' names are sentences
+ * @param title The unit or feature under test. The test names describe its behaviour.
  */
 export function spec(title: string, define: DefineSpec): void;
 export function spec(title: string, options: SpecOptions, define: DefineSpec): void;
@@ -227,14 +231,14 @@ export function spec(title: string, second: SpecOptions | DefineSpec, third?: De
   collect(builder);
 }
 
-/** Waits until the test file is evaluated to its end, top-level awaits included. */
+/** Waits until the test file is fully evaluated, including top-level awaits. */
 async function fileEvaluated(): Promise<void> {
   try {
     await import(pathToFileURL(realpathSync(process.argv[1] ?? '')).href);
   } catch (error) {
-    // Node reports it as an uncaught exception as well, before or after this.
-    if (!strays.has(error)) failFile('this file', 'evaluation', failureText(error));
-    strays.add(error);
+    // Node also reports this error as an uncaught exception, either before or after this point.
+    if (!uncaughtErrors.has(error)) failFile('this file', 'evaluation', failureText(error));
+    uncaughtErrors.add(error);
   }
 }
 
@@ -247,7 +251,7 @@ async function runAll(): Promise<void> {
     if (typeof errors === 'string') report(`\n${errors.trimEnd()}`);
   }
   phase = 'draining';
-  // Unreferenced: it fires only if something else still keeps the process alive.
+  // The timer is unreferenced, so it fires only if something else keeps the process alive.
   setTimeout(failLeak, scaledMs(LEAK_GRACE_MS)).unref();
 }
 
@@ -266,14 +270,17 @@ function failLeak(): void {
   process.exit(1);
 }
 
-/** An error that came out of no promise of the test: an event handler, a timer, a promise nobody waited for. */
-function onStray(error: unknown): void {
+/** Handles an error raised outside the test's promise chain: in an event handler, a timer or an unawaited promise. */
+function onUncaught(error: unknown): void {
   if (running !== undefined) running.interrupt(error);
-  else if (!strays.has(error)) failFile('this file', 'error outside of any test', failureText(error));
-  strays.add(error);
+  else if (!uncaughtErrors.has(error)) failFile('this file', 'error outside of any test', failureText(error));
+  uncaughtErrors.add(error);
 }
 
-/** The running test fails, its clean-ups run, no other starts: a box or a namespace is not left behind. */
+/**
+ * Fails the running test, lets its cleanups run and starts no other test, so that no lab site or namespace is left
+ * behind.
+ */
 function onStop(signal: NodeJS.Signals): void {
   stopReason ??= new Error(`stopped by ${signal}`);
   running?.interrupt(stopReason);
@@ -301,13 +308,13 @@ function onExit(): void {
   }
   phase = 'ended';
   summarise();
-  // Also over an explicit process.exit(0) in a test: Node reads the exit code after this handler.
+  // This also overrides a process.exit(0) in a test, because Node reads the exit code after this handler.
   process.exitCode = exitCodeOf(countCases(results));
   writeResult();
 }
 
-process.on('uncaughtException', onStray);
-process.on('unhandledRejection', onStray);
+process.on('uncaughtException', onUncaught);
+process.on('unhandledRejection', onUncaught);
 process.on('exit', onExit);
 process.on('SIGTERM', onStop);
 process.on('SIGINT', onStop);

@@ -1,8 +1,8 @@
 /**
- * Far more people call than can be served: the queues of one or two nodes, as they run in the product (acd.ts), on a
- * fake clock. Seats answer at once and talk for exponential times; callers and the partner's messages take no time.
+ * Simulates heavy overload with the real ACD (dispatcher.ts) of one or two nodes on a fake clock. Seats answer
+ * immediately and handling times are exponentially distributed. Call setup and messages between partners take no time.
  */
-import { Dispatcher } from '../../appliance/call-control/acd/acd.js';
+import { Acd } from '../../appliance/call-control/acd/acd.js';
 import { eventOf } from '../../appliance/call-control/replication/partner-sync.js';
 import {
   DEFAULT_DISPATCH,
@@ -16,38 +16,38 @@ import { openLog } from '../../cluster/base/log.js';
 import type { Rng } from '../../cluster/base/rng.js';
 
 export interface SurgeRules {
-  /** Each dispatches every second seat, or all of them. */
+  /** With two nodes, each dispatches every second seat. */
   readonly nodes: readonly [string] | readonly [string, string];
   readonly seats: number;
-  /** On average. */
+  /** Mean handling time. */
   readonly handlingMs: number;
-  /** Offered: seats that would be busy if there were enough. */
+  /** Offered load: the number of seats that would be busy if there were enough. */
   readonly erlang: number;
-  /** Of all calls. */
+  /** Fraction of all calls that are emergencies. */
   readonly emergencyShare: number;
-  /** Nobody calls who would be one more that waits, but emergencies. */
+  /** Once this many callers are waiting, only emergency calls arrive. */
   readonly waitingMax: number;
-  /** Seats that both nodes together keep for emergencies; all seats take them. */
+  /** Number of seats reserved for emergencies across both nodes. Every seat can take emergency calls. */
   readonly reserve: number;
 }
 
-/** Between calls of people who know nothing of each other, and for how long they talk. */
+/** Draws from an exponential distribution, for the intervals between independent calls and for handling times. */
 export function drawExponential(rng: Rng, meanMs: number): number {
   return -Math.log(1 - rng.fraction()) * meanMs;
 }
 
 const DEPARTMENT = 'all';
-const FOR_EVER_MS = 1e12;
+const FOREVER_MS = 1e12;
 const LOG = openLog({ name: 'surge', level: 'silent' });
 
-/** Who is reserved for whom is asked, not who runs where: nobody rings everywhere or outside. */
+/** Only the reserve is under test, so escalation to ring-all and to the external line is disabled. */
 function settingsOf(reserve: number): DispatchSettings {
-  const never = { emergencyRingAllAfterMs: FOR_EVER_MS, emergencyOutsideAfterMs: FOR_EVER_MS };
+  const never = { emergencyRingAllAfterMs: FOREVER_MS, emergencyOutsideAfterMs: FOREVER_MS };
   const department: DepartmentSettings = {
     departmentId: DEPARTMENT,
     strategy: 'longestIdle',
-    ringMs: FOR_EVER_MS,
-    maxWaitMs: FOR_EVER_MS,
+    ringMs: FOREVER_MS,
+    maxWaitMs: FOREVER_MS,
     overflowTo: undefined,
     callbackAfterMs: undefined,
     announceEveryMs: undefined,
@@ -60,8 +60,8 @@ export class SurgeModel {
   readonly #rules: SurgeRules;
   readonly #rng: Rng;
   readonly #clock = new FakeClock();
-  readonly #queues: ReadonlyMap<string, Dispatcher>;
-  /** Since when emergencies wait that nobody rings for, by call. */
+  readonly #queues: ReadonlyMap<string, Acd>;
+  /** Arrival time of each emergency call for which no seat has rung yet, by call ID. */
   readonly #raisedMs = new Map<string, number>();
   readonly #waitsMs: number[] = [];
   #calls = 0;
@@ -76,7 +76,7 @@ export class SurgeModel {
     for (let seat = 0; seat < rules.seats; seat += 1) this.#setSeat(String(seat), 'ready');
   }
 
-  /** @returns how long each emergency waited until a seat rang */
+  /** Runs the simulation and returns how long each emergency call waited until a seat rang. */
   async run(emergencies: number): Promise<readonly number[]> {
     this.#expectCall();
     while (this.#waitsMs.length < emergencies) await this.#clock.advance(this.#rules.handlingMs);
@@ -84,16 +84,16 @@ export class SurgeModel {
     return this.#waitsMs.slice(0, emergencies);
   }
 
-  #openQueue(node: string): Dispatcher {
-    const partner = (): Dispatcher | undefined =>
+  #openQueue(node: string): Acd {
+    const partner = (): Acd | undefined =>
       this.#queues.get(this.#rules.nodes.find((one) => one !== node) ?? '');
-    return new Dispatcher({
+    return new Acd({
       node,
       settings: settingsOf(this.#rules.reserve),
       clock: this.#clock,
       log: LOG,
       facts: { put: () => undefined, remove: () => undefined },
-      onTell: (message) => partner()?.apply(eventOf(message)),
+      onPublish: (message) => partner()?.apply(eventOf(message)),
       onEffect: (effect) => {
         if (effect.kind === 'askPartner' || effect.kind === 'turnDown' || effect.kind === 'rang')
           partner()?.apply(eventOf(effect));
@@ -149,7 +149,7 @@ export class SurgeModel {
     const seat = {
       seatId,
       state,
-      callTakerId: seatId,
+      agentId: seatId,
       reason: undefined,
       dispatchNode,
       departmentIds: [DEPARTMENT],

@@ -1,4 +1,4 @@
-/** What one test file reports: the JSON document that spec.ts writes and run.ts reads. */
+/** The result of one test file: the JSON document that spec.ts writes and run.ts reads. */
 
 export type CaseStatus = 'passed' | 'failed' | 'skipped';
 
@@ -7,7 +7,7 @@ export interface CaseResult {
   readonly name: string;
   readonly status: CaseStatus;
   readonly durationMs: number;
-  /** The failure with its details, or the reason of a skip; empty when passed. */
+  /** The failure details or the reason for a skip. Empty if the test passed. */
   readonly text: string;
 }
 
@@ -32,7 +32,7 @@ export function countsText(counts: Counts): string {
   return `${String(counts.passed)} passed, ${String(counts.failed)} failed, ${String(counts.skipped)} skipped`;
 }
 
-/** 1 when something failed or nothing passed and nothing was skipped, else 0. */
+/** Returns 1 if a test failed or there were no tests, otherwise 0. */
 export function exitCodeOf(counts: Counts): 0 | 1 {
   return counts.failed > 0 || counts.passed + counts.skipped === 0 ? 1 : 0;
 }
@@ -48,7 +48,10 @@ function isCase(value: unknown): value is CaseResult {
   );
 }
 
-/** @returns undefined when the text is not a whole result (a file that was killed while it wrote) */
+/**
+ * Parses a result file. Returns undefined if it is incomplete, for example because the process was killed while writing
+ * it.
+ */
 export function parseFileResult(text: string): FileResult | undefined {
   let value: Partial<FileResult> | null;
   try {

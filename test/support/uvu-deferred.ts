@@ -1,6 +1,6 @@
 /**
- * Imported before uvu: it makes uvu collect its suites without running them by itself (the same two globals that
- * its own command line sets), so that spec.ts decides when they run and what their outcome means.
+ * Must be imported before uvu. Sets the same two globals as uvu's own CLI, so that uvu collects suites without running
+ * them and spec.ts controls their execution and outcome.
  */
 export type UvuSuiteRun = () => Promise<unknown>;
 
@@ -9,7 +9,7 @@ const collected: UvuSuiteRun[] = [];
 uvuGlobals.UVU_DEFER = 1;
 uvuGlobals.UVU_QUEUE = [collected];
 
-/** Takes the next collected suite out of uvu's queue; undefined when there is none. */
+/** Removes and returns the next suite in uvu's queue, or undefined if there is none. */
 export function nextUvuSuite(): UvuSuiteRun | undefined {
   return collected.shift();
 }

@@ -1,21 +1,21 @@
 /**
- * Waiting in tests: level-triggered (looks at the state, never counts on an event that might be missed), with a
- * deadline, and with a message that says what was last seen instead of "timed out".
+ * Waits for conditions in tests. It polls the state rather than relying on an event that could be missed, has a
+ * deadline, and reports the last observed value on timeout.
  */
 import { inspect } from 'node:util';
 import { countAssertion } from './assert.js';
 import { scaledMs } from './slowness.js';
 
 export interface WaitOptions {
-  /** Default 5 s; multiplied by WARDLINE_TEST_SLOWNESS. */
+  /** Defaults to 5 s and is multiplied by WARDLINE_TEST_SLOWNESS. */
   readonly deadlineMs?: number;
-  /** Between two looks; default 20 ms. */
+  /** Delay between polls. Defaults to 20 ms. */
   readonly intervalMs?: number;
-  /** Ends the wait early; give `t.signal`. */
+  /** Ends the wait early. Pass `t.signal`. */
   readonly signal?: AbortSignal;
 }
 
-/** What a probe saw, as the message shall tell it, when that is more than the value it returned. */
+/** A negative probe result that carries the observed value for the timeout message. */
 export class NotYet {
   readonly seen: unknown;
   constructor(seen: unknown) {
@@ -23,14 +23,14 @@ export class NotYet {
   }
 }
 
-/** Tells the wait that it is not over, and what was seen: `return notYet(status)`. */
+/** Reports that the condition does not hold yet, along with what was observed: `return notYet(status)`. */
 export function notYet(seen: unknown): NotYet {
   return new NotYet(seen);
 }
 
 type Falsy = false | null | undefined | 0 | '';
 type Arrived<T> = Exclude<T, Falsy | NotYet>;
-type Look<T> = { readonly arrived: Arrived<T> } | Seen;
+type PollResult<T> = { readonly arrived: Arrived<T> } | Seen;
 
 const SEEN_CHARACTERS_MAX = 2_000;
 
@@ -39,21 +39,24 @@ function shown(value: unknown): string {
   return text.length <= SEEN_CHARACTERS_MAX ? text : `${text.slice(0, SEEN_CHARACTERS_MAX)}...`;
 }
 
-function judged<T>(value: T): Look<T> {
+function judged<T>(value: T): PollResult<T> {
   if (value instanceof NotYet) return { seen: shown(value.seen) };
   if (!value) return { seen: shown(value) };
   return { arrived: value as Arrived<T> };
 }
 
-/** Never rejects. @returns undefined when the time was over before the probe returned */
-async function look<T>(
+/**
+ * Runs the probe once. Never rejects.
+ * @returns Undefined if the wait ended before the probe returned.
+ */
+async function poll<T>(
   probe: (signal: AbortSignal) => T | Promise<T>,
   signal: AbortSignal,
   over: Promise<undefined>,
-): Promise<Look<T> | undefined> {
+): Promise<PollResult<T> | undefined> {
   const attempt = Promise.resolve()
     .then(() => probe(signal))
-    .then(judged, (error: unknown): Look<T> => ({ seen: shown(error), cause: error }));
+    .then(judged, (error: unknown): PollResult<T> => ({ seen: shown(error), cause: error }));
   return Promise.race([attempt, over]);
 }
 
@@ -84,18 +87,18 @@ interface Seen {
   readonly cause?: unknown;
 }
 
-function tooLate(sentence: string, why: string, looks: number, last: Seen): Error {
-  const times = looks === 1 ? '1 look' : `${String(looks)} looks`;
+function timeoutError(sentence: string, why: string, polls: number, last: Seen): Error {
+  const times = polls === 1 ? '1 look' : `${String(polls)} looks`;
   const message = `waited for: ${sentence}; ${why} (${times}); last seen: ${last.seen}`;
   return new Error(message, last.cause === undefined ? undefined : { cause: last.cause });
 }
 
 /**
- * Looks again and again until the probe returns something true.
- * @param sentence what is waited for: "node b owns the address of node a"
- * @param probe may throw while things are not ready; falsy, `notYet(seen)` and errors mean "not yet"
- * @returns what the probe returned
- * @throws Error with the sentence and what was last seen, at the deadline or when `signal` is aborted
+ * Polls until the probe returns a truthy value.
+ * @param sentence The awaited condition, such as "node b owns the address of node a".
+ * @param probe A falsy value, `notYet(seen)` or a thrown error means that the condition does not hold yet.
+ * @returns The probe's result.
+ * @throws Error with the condition and the last observed value, at the deadline or when `signal` is aborted.
  */
 export async function waitFor<T>(
   sentence: string,
@@ -112,8 +115,8 @@ export async function waitFor<T>(
   const whenOver = whenAborted(signal);
   let last: Seen = { seen: 'nothing' };
   try {
-    for (let looks = 1; ; looks += 1) {
-      const seen = await look(probe, signal, whenOver);
+    for (let polls = 1; ; polls += 1) {
+      const seen = await poll(probe, signal, whenOver);
       if (seen !== undefined && 'arrived' in seen) return seen.arrived;
       last = seen ?? { ...last, seen: `${last.seen}, and then the probe did not return` };
       await pause(options.intervalMs ?? 20, signal);
@@ -121,7 +124,7 @@ export async function waitFor<T>(
         const why = over.signal.aborted
           ? `it did not happen within ${String(deadlineMs)} ms`
           : 'it was stopped';
-        throw tooLate(sentence, why, looks, last);
+        throw timeoutError(sentence, why, polls, last);
       }
     }
   } finally {

@@ -1,7 +1,7 @@
 /**
- * The import rules (.dependency-cruiser.cjs) catch what they forbid. A small tree with every room of the product,
- * also of rooms that do not exist yet, obeys them all; then one forbidden import after the other is added to one
- * file, and the rule of that name must see it. A rule without an example here fails, too. At last the project itself.
+ * Checks that the import rules (.dependency-cruiser.cjs) catch what they forbid. A small tree with every folder of the
+ * product, including planned ones, satisfies all rules. Each forbidden import is then added in turn, and the named rule
+ * must report it. A rule without an example also fails. Finally the project itself is checked.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -31,7 +31,7 @@ const PACKAGES = [
 const DEVELOPMENT_PACKAGES = ['uvu', 'typescript'];
 const UNDECLARED_PACKAGES = ['brought-along'];
 
-/** File -> what it imports: a path of the project, `type:` before one, a package or a module of Node. */
+/** Imports by file: a project path (optionally prefixed with `type:`), a package or a Node module. */
 const TREE: Readonly<Record<string, readonly string[]>> = {
   'cluster/base/clock.ts': [],
   'cluster/base/errors.ts': ['node:util'],
@@ -157,7 +157,7 @@ interface Violation {
   readonly rule: string;
   readonly from: string;
   readonly to: string;
-  /** How it is imported; default a plain import. */
+  /** Kind of import. Default: a plain import. */
   readonly how?: 'type' | 'dynamic' | 'export';
 }
 
@@ -474,7 +474,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'no-runtime-cycle', from: 'cluster/audit/verify-chain.ts', to: 'cluster/audit/append-entry.ts' },
 ];
 
-/** Allowed although it looks like one of the above. */
+/** Imports that resemble the violations above but are allowed. */
 const ALLOWED: readonly Omit<Violation, 'rule'>[] = [
   { from: 'cluster/audit/verify-chain.ts', to: 'cluster/audit/append-entry.ts', how: 'type' },
   { from: 'ops/drill/plan-drill.ts', to: 'typescript', how: 'type' },
@@ -525,7 +525,7 @@ function writeTree(folder: string): void {
   for (const file of Object.keys(TREE)) write(join(folder, file), codeOf(file));
 }
 
-/** `rule: from -> to` of everything that is reported about `starts` and what they import. */
+/** Returns the violations in `starts` and their imports, as `rule: from -> to`. */
 async function violationsIn(folder: string, options: ICruiseOptions, starts = ROOMS): Promise<string[]> {
   const { output } = await cruise(starts, { ...options, baseDir: folder, validate: true });
   const { summary } = output as ICruiseResult;
@@ -537,7 +537,7 @@ function ruleNames(): string[] {
   return forbidden.map((rule) => rule.name);
 }
 
-spec('the import rules', { deadlineMs: 60_000 }, (it, before) => {
+spec('import rules', { deadlineMs: 60_000 }, (it, before) => {
   let folder = '';
   let options: ICruiseOptions = {};
 
@@ -560,7 +560,7 @@ spec('the import rules', { deadlineMs: 60_000 }, (it, before) => {
     options = await extractOptions(CONFIGURATION);
   });
 
-  it('find nothing in a tree that obeys them', async () => {
+  it('report nothing in a compliant tree', async () => {
     assert.equal(await violationsIn(folder, options), []);
   });
 
@@ -579,11 +579,11 @@ spec('the import rules', { deadlineMs: 60_000 }, (it, before) => {
     });
   }
 
-  it('find nothing in this project', async () => {
+  it('report nothing in this project', async () => {
     assert.equal(await violationsIn(projectRoot, options), []);
   });
 
-  it('have an example each', () => {
+  it('each have an example violation', () => {
     const shown = new Set(VIOLATIONS.map((violation) => violation.rule));
     assert.equal(
       ruleNames().filter((name) => !shown.has(name)),

@@ -1,7 +1,7 @@
 /**
- * eslint.config.js reports the mistakes it is there for. The mistakes are seeded in a small project of their own,
- * which is linted once, with the real configuration; each marked line must be reported by the rule named on it,
- * and no other line by any rule.
+ * Checks that eslint.config.js reports the mistakes that it targets. They are seeded in a small separate project, which
+ * is linted once with the real configuration. Each marked line must be reported by the named rule, and no other line by
+ * any rule.
  */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -114,7 +114,7 @@ export const wall = new Date();
 `,
 };
 
-/** `path:line rule` of everything that is marked. */
+/** Returns `path:line rule` for every marked line. */
 function expectedReports(): string[] {
   return Object.entries(FILES).flatMap(([path, text]) =>
     text.split('\n').flatMap((line, index) => {
@@ -152,7 +152,7 @@ async function lint(folder: string): Promise<string[]> {
   );
 }
 
-spec('the lint rules', { deadlineMs: 60_000 }, (it, before) => {
+spec('lint rules', { deadlineMs: 60_000 }, (it, before) => {
   const reported: string[] = [];
   before({ deadlineMs: 60_000 }, async (t) => {
     const folder = mkdtempSync(join(tmpdir(), 'wardline-lint-'));
@@ -169,10 +169,10 @@ spec('the lint rules', { deadlineMs: 60_000 }, (it, before) => {
     });
   }
 
-  it('leave alone what is allowed', () => {
+  it('do not report allowed code', () => {
     const placeOf = (report: string): string => report.split(' ')[0] ?? '';
     const seeded = new Set(expectedReports().map(placeOf));
-    // Only the rules that forbid something count here; the samples are not written in good style.
+    // Only the prohibiting rules count here, because the samples ignore style rules.
     const forbidding = reported.filter((report) => /no-restricted|misused|floating/.test(report));
     assert.equal(
       forbidding.filter((report) => !seeded.has(placeOf(report))),

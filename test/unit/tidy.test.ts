@@ -1,6 +1,6 @@
 /**
- * Rules of this repository that no compiler checks. Each check is a function over the files as text, is shown a
- * sample that breaks it and one that does not, and then the project.
+ * Repository rules that no compiler checks. Each check is a function of the files' text. It is run on a clean sample,
+ * on broken samples and then on the project.
  */
 import { readProjectFiles, type ProjectFiles } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
@@ -23,7 +23,7 @@ interface Check {
   readonly sentence: string;
   readonly check: TidyCheck;
   readonly clean: Sample;
-  /** Each breaks the rule once; the pattern is what is said about it. */
+  /** Samples that each break the rule once, with the expected message. */
   readonly broken: readonly (readonly [said: RegExp, sample: Sample])[];
 }
 
@@ -31,7 +31,7 @@ function filesOf(sample: Sample): ProjectFiles {
   return new Map(Object.entries(sample));
 }
 
-// Put together, so that this file is tidy itself.
+// Concatenated, so that this file passes the check itself.
 const NOTE = ['TO', 'DO'].join('');
 const FIX = ['FIX', 'ME'].join('');
 const machinePath = (...parts: string[]): string => ['', ...parts].join('/');
@@ -173,7 +173,7 @@ const CHECKS: readonly Check[] = [
   },
 ];
 
-spec('a tidy project', (it) => {
+spec('repository checks', (it) => {
   const project = readProjectFiles();
 
   for (const { sentence, check, clean, broken } of CHECKS) {
@@ -183,7 +183,7 @@ spec('a tidy project', (it) => {
         const problems = check(filesOf(sample));
         assert.ok(
           problems.some((problem) => said.test(problem)),
-          `${String(said)} is not said about ${JSON.stringify(sample)}, but: ${problems.join('; ')}`,
+          `${String(said)} was not reported for ${JSON.stringify(sample)}; got: ${problems.join('; ')}`,
         );
       }
     });
@@ -195,7 +195,7 @@ spec('a tidy project', (it) => {
     });
   }
 
-  it('the project is there at all', () => {
+  it('the project files were read', () => {
     assert.ok(project.size > 50, `only ${String(project.size)} files were read`);
     assert.ok((project.get('package.json') ?? '').includes('"name"'));
   });

@@ -1,4 +1,4 @@
-/** What the audit says of a change of an account: only what is not as it was, and how it was before. Pure. */
+/** Describes an account change for the audit log: the changed fields only, with their previous values. Pure. */
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 
 type Detail = Readonly<Record<string, string>>;
@@ -14,7 +14,10 @@ function hasSecondFactor({ totpKey, passkeys }: AccountRecord): boolean {
   return totpKey !== undefined || passkeys.length > 0;
 }
 
-/** Of `roles`, what they were is `rolesBefore`, and so on. No secret is in it. */
+/**
+ * Returns the changed fields. The previous value of `roles` is under `rolesBefore`, and so on. Secrets are never
+ * included.
+ */
 export function describeChange(before: AccountRecord, after: AccountRecord): Detail {
   const [was, is] = [fieldsOf(before), fieldsOf(after)];
   const changed = Object.keys(is).filter((field) => was[field] !== is[field]);

@@ -1,37 +1,41 @@
 /**
- * Keys of programs: HIS, a recogniser of speech, a report. A key belongs to an account that has the role `integration` and
- * no other, is shown once, and is kept as its digest with the account; so each node knows it, also without a quorum. It is
- * 256 random bits: nobody guesses it, and no slow hash has to hide it.
+ * API keys for clients such as the hospital information system, speech recognisers and reporting tools. A key belongs
+ * to an account whose only role is `integration`. It is shown once and stored as a digest in the account, so every node
+ * can verify it without a quorum. It has 256 random bits and so needs no slow hash.
  */
 import { createHash } from 'node:crypto';
 import type { Rng } from '../../cluster/base/rng.js';
-import type { IdentityBook } from './identity-cache.js';
+import type { IdentityCache } from './identity-cache.js';
 import type { Session } from './identity.js';
-import { isProgram } from './model/roles.js';
+import { isApiClient } from './model/roles.js';
 
-/** By which tools that look for lost secrets can know it. */
+/** Lets secret scanners recognise a leaked key. */
 const PREFIX = 'wardline_';
 const KEY_BYTES = 32;
 
-export function makeProgramKey(rng: Rng): string {
+export function generateApiKey(rng: Rng): string {
   return `${PREFIX}${Buffer.from(rng.bytes(KEY_BYTES)).toString('base64url')}`;
 }
 
-export function hashProgramKey(key: string): string {
+export function hashApiKey(key: string): string {
   return createHash('sha256').update(key).digest('hex');
 }
 
-/** @returns undefined for a key that is not known, or not any more */
-export function findProgram(
-  book: Pick<IdentityBook, 'accounts'>,
+/**
+ * Resolves an API key to a session.
+ * @returns Undefined if the key is unknown or no longer valid.
+ */
+export function findApiClient(
+  book: Pick<IdentityCache, 'accounts'>,
   key: string,
   nowMs: number,
 ): Session | undefined {
-  const keyHash = hashProgramKey(key);
+  const keyHash = hashApiKey(key);
   const account = book.accounts.find((one) => one.keyHash === keyHash);
-  if (account === undefined || account.isDisabled || !isProgram(account.roles)) return undefined;
+  if (account === undefined || account.isDisabled || !isApiClient(account.roles)) return undefined;
   const { accountId } = account;
-  // A stream that is open ends with the key: its account's sessions are revoked then.
+  // The session ID is the account ID. Removing the key revokes the account's sessions, which also ends its open
+  // streams.
   const claims = {
     accountId,
     sessionId: accountId,

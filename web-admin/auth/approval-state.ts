@@ -1,16 +1,16 @@
 /**
- * An approval by a second person. Pure.
+ * State machine of a two-person approval. Pure.
  *
- *     request -> pending --approve, by another person--> approved
- *                   |  \--refuse, by another person----> refused
- *                   |--withdraw, by whoever asked------> withdrawn
- *                   \--its time is over: it counts as expired; nothing is written
+ *     request -> pending --approve, by another user----> approved
+ *                   |  \--refuse, by another user------> refused
+ *                   |--withdraw, by the requester------> withdrawn
+ *                   \--deadline passes: reported as expired; nothing is written
  *
- * | state | |
- * |---|---|
- * | pending | waits for a second person |
- * | approved, refused, withdrawn | final |
- * | expired | as `pending` too long; final |
+ *   | state | meaning |
+ *   |---|---|
+ *   | pending | waiting for a second user |
+ *   | approved, refused, withdrawn | final |
+ *   | expired | still `pending` at the deadline; final |
  */
 import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 

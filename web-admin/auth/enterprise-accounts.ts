@@ -1,19 +1,24 @@
 /**
- * The account of somebody whom the house has proven: made at the first login, with the rights of his groups as they are at
- * each. To make one, and to change its rights, takes the store; a login that changes nothing needs no quorum.
+ * Provisions accounts for users authenticated by LDAP or OpenID Connect. The account is created at the first login, and
+ * its roles are updated from the user's groups at every login. Creating or updating it needs the store; a login that
+ * changes nothing needs no quorum.
  */
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { findForbiddenCombination } from '../../firmware-config/schema/roles.js';
 import type { SignInGroup } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import { describeChange } from './account-changes.js';
-import type { HousePerson } from './enterprise-port.js';
-import { decideHouseRights, type HouseRights } from './enterprise-rights.js';
+import type { ExternalUser } from './enterprise-port.js';
+import { decideGroupRights, type GroupRights } from './enterprise-rights.js';
 import type { Identity } from './identity.js';
 
-/** @throws PANEL_NO_ROLE, PANEL_ROLES_SEPARATED: the groups of the house combine no administrators either */
-function getRights(person: HousePerson, groups: readonly SignInGroup[]): HouseRights {
-  const rights = decideHouseRights(groups, person.groups);
+/**
+ * Maps the user's groups to roles and departments.
+ * @throws PANEL_NO_ROLE if no group grants a role.
+ * @throws PANEL_ROLES_SEPARATED if the groups combine roles that must be separate.
+ */
+function getRights(person: ExternalUser, groups: readonly SignInGroup[]): GroupRights {
+  const rights = decideGroupRights(groups, person.groups);
   if (rights.roles.length === 0) throw panelErrors.PANEL_NO_ROLE({ name: person.name });
   const separated = findForbiddenCombination(rights.roles);
   if (separated.length > 0) throw panelErrors.PANEL_ROLES_SEPARATED({ roles: separated.join(', ') });
@@ -22,22 +27,25 @@ function getRights(person: HousePerson, groups: readonly SignInGroup[]): HouseRi
 
 async function addAccount(
   identity: Identity,
-  person: HousePerson,
-  rights: HouseRights,
+  person: ExternalUser,
+  rights: GroupRights,
 ): Promise<AccountRecord> {
   const { from, subject, name, displayName } = person;
   const { store, book } = identity.options;
   const account = identity.newRecord({ name, displayName, ...rights, origin: { from, subject }, by: from });
   if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name });
-  book.learn({ accounts: [account] });
+  book.merge({ accounts: [account] });
   identity.audit(account.accountId, 'accountAdded', name, 'done', { from, roles: rights.roles.join(' ') });
   return account;
 }
 
-/** @throws PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN, STORE_... */
-export async function ensureHouseAccount(
+/**
+ * Returns the account of an externally authenticated user, creating or updating it as needed.
+ * @throws PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN, STORE_...
+ */
+export async function ensureExternalAccount(
   identity: Identity,
-  person: HousePerson,
+  person: ExternalUser,
   groups: readonly SignInGroup[],
 ): Promise<AccountRecord> {
   const { from, subject, displayName } = person;

@@ -1,36 +1,49 @@
 /**
- * Accounts that the hospital keeps elsewhere. Nothing here is needed by a local account: that is what duty managers have,
- * and it works with no directory (continuity rule 20).
+ * Interfaces to the hospital's identity providers. Local accounts do not use them, so duty managers, who have local
+ * accounts, can log in while the directory is down (continuity rule 20).
  */
 import type { AccountOrigin } from '../../cluster/store/identity/identity-port.js';
 
-export interface HousePerson extends AccountOrigin {
-  /** Becomes the name of the account. */
+export interface ExternalUser extends AccountOrigin {
+  /** Becomes the account's user name. */
   readonly name: string;
   readonly displayName: string;
-  /** As the site document names them; others may be among them. */
+  /** Group names as written in the site configuration. May include groups that it does not list. */
   readonly groups: readonly string[];
-  /** The house has asked for a second factor itself. */
+  /** True if the identity provider has already performed 2FA. */
   readonly hasSecondFactor: boolean;
 }
 
-/** A directory that is asked with a name and a password. */
-export interface HouseDirectoryPort {
-  /** @returns undefined for nobody and for a wrong password. @throws PANEL_DIRECTORY_AWAY within some seconds */
-  findPerson(name: string, password: string): Promise<HousePerson | undefined>;
+/** An enterprise directory that verifies a user name and password. */
+export interface EnterpriseDirectoryPort {
+  /**
+   * Authenticates a user.
+   * @returns Undefined for an unknown user or a wrong password.
+   * @throws PANEL_DIRECTORY_AWAY within a few seconds if the directory is unavailable.
+   */
+  authenticateUser(name: string, password: string): Promise<ExternalUser | undefined>;
 }
 
-/** What the browser keeps while somebody is at the sign-in page of the house. */
+/** State that the browser keeps while the user is at the identity provider's login page. */
 export interface SignInPending {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
 }
 
-/** A page of the house where people prove who they are. */
-export interface HouseSignInPort {
-  /** @param backUrl where the browser comes back to. @throws PANEL_DIRECTORY_AWAY */
+/** A single sign-on provider. */
+export interface SsoPort {
+  /**
+   * Starts a login.
+   * @param backUrl The redirect URI.
+   * @throws PANEL_DIRECTORY_AWAY
+   */
   begin(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }>;
-  /** @param url with what the house has added to it. @throws PANEL_SIGN_IN_REFUSED when it proves nobody, PANEL_DIRECTORY_AWAY */
-  finish(url: string, pending: SignInPending): Promise<HousePerson>;
+  /**
+   * Completes a login.
+   * @param url The redirect URI with the query that the provider added.
+   * @throws PANEL_SIGN_IN_REFUSED if no user was authenticated.
+   * @throws PANEL_DIRECTORY_AWAY
+   */
+  finish(url: string, pending: SignInPending): Promise<ExternalUser>;
 }

@@ -1,13 +1,16 @@
-/** What somebody may do here by the groups of the house. Pure. */
+/** Maps enterprise directory groups to panel roles and departments. Pure. */
 import type { SignInGroup } from '../../firmware-config/schema/sign-in.js';
 
-export interface HouseRights {
+export interface GroupRights {
   readonly roles: readonly string[];
   readonly departments: readonly string[];
 }
 
-/** In the order of the document, so that the same groups give the same rights. */
-export function decideHouseRights(groups: readonly SignInGroup[], memberOf: readonly string[]): HouseRights {
+/**
+ * Returns the roles and departments that the user's groups grant, in configuration order, so that the same groups
+ * always give the same result.
+ */
+export function decideGroupRights(groups: readonly SignInGroup[], memberOf: readonly string[]): GroupRights {
   const names = new Set(memberOf.map((name) => name.toLowerCase()));
   const given = groups.filter(({ group }) => names.has(group.toLowerCase()));
   return {

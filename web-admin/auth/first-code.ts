@@ -1,15 +1,15 @@
 /**
- * The code by which the first account is made: printed by each node at its start as long as there is no account. All nodes
- * have the same, made of a secret of the site: whoever has read it at one may be served by another.
+ * The one-time code that creates the first account. Each node prints it at start-up while no account exists. It is
+ * derived from a site secret, so a code read on one node works on any other.
  */
 import { timingSafeEqual } from 'node:crypto';
 import { encodeBase32 } from './totp.js';
 
 export interface FirstCodePort {
-  isRight(code: string): boolean;
+  matches(code: string): boolean;
 }
 
-/** 100 bits. */
+/** 20 base32 characters, or 100 bits. */
 const CODE_LENGTH = 20;
 
 function normalised(code: string): Buffer {
@@ -17,17 +17,17 @@ function normalised(code: string): Buffer {
 }
 
 export class FirstCode implements FirstCodePort {
-  /** In groups of four. */
+  /** The code in groups of four characters. */
   readonly text: string;
 
-  /** @param key 64 hexadecimal digits */
+  /** @param key The site's secret, as 64 hexadecimal digits. */
   constructor(key: string) {
     this.text = encodeBase32(Buffer.from(key, 'hex'))
       .slice(0, CODE_LENGTH)
       .replaceAll(/(.{4})(?=.)/g, '$1-');
   }
 
-  isRight(code: string): boolean {
+  matches(code: string): boolean {
     const [wanted, given] = [normalised(this.text), normalised(code)];
     return wanted.length === given.length && timingSafeEqual(wanted, given);
   }

@@ -1,9 +1,9 @@
-/** The copy of the accounts in a file that only the panel can read, replaced as a whole. */
+/** Stores the cached identity data in a file that only the panel can read. The file is replaced atomically. */
 import { open, readFile, rename } from 'node:fs/promises';
-import type { IdentityCopy } from '../../cluster/store/identity/identity-port.js';
-import type { CopyFilePort } from './identity-cache.js';
+import type { IdentitySnapshot } from '../../cluster/store/identity/identity-port.js';
+import type { CacheFilePort } from './identity-cache.js';
 
-export class CopyFile implements CopyFilePort {
+export class IdentityCacheFile implements CacheFilePort {
   readonly #path: string;
   #last: Promise<unknown> = Promise.resolve();
 
@@ -11,17 +11,17 @@ export class CopyFile implements CopyFilePort {
     this.#path = path;
   }
 
-  async read(): Promise<IdentityCopy | undefined> {
+  async read(): Promise<IdentitySnapshot | undefined> {
     try {
-      return JSON.parse(await readFile(this.#path, 'utf8')) as IdentityCopy;
+      return JSON.parse(await readFile(this.#path, 'utf8')) as IdentitySnapshot;
     } catch {
-      // The first start, or a torn file: the store has it all.
+      // The file is missing on first start, or corrupt. The store has all the data.
       return undefined;
     }
   }
 
-  /** One after the other: two at once would write into one file. */
-  write(copy: IdentityCopy): Promise<void> {
+  /** Writes are serialised because they share one temporary file. */
+  write(copy: IdentitySnapshot): Promise<void> {
     const next = this.#last.then(() => this.#replace(JSON.stringify(copy)));
     this.#last = next.catch(() => undefined);
     return next;

@@ -1,45 +1,49 @@
 /**
- * The last known copy of accounts, panels, revocations and approvals: in memory, in a file of this node, and followed
- * from the store every two seconds. Whoever logs in or acts is judged by it, so that it works with no quorum, and after
- * a restart with no store at all (continuity rule 20).
+ * Caches accounts, panel keys, revocations and approvals in memory and in a local file, and refreshes them from the
+ * store every two seconds. Logins and requests are checked against this cache, so they work without a quorum, and after
+ * a restart without any store (continuity rule 20).
  *
- * Invariant: what was changed, revoked or decided here is never forgotten because the store does not have it yet.
+ * Invariant: a change, revocation or decision made on this node is never dropped because the store does not have it
+ * yet.
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
-import { LastingTrouble } from '../../cluster/base/persistent-error-log.js';
+import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../cluster/base/log.js';
 import type {
   AccountRecord,
   ApprovalRecord,
-  CopySince,
-  IdentityCopy,
+  SnapshotSince,
+  IdentitySnapshot,
   IdentityPort,
   PanelNodeRecord,
   Revocation,
 } from '../../cluster/store/identity/identity-port.js';
 import { ABSOLUTE_MS } from './session-tokens.js';
 
-/** Where the copy is kept; the file holds hashes of passwords, and its mode says so. */
-export interface CopyFilePort {
-  /** Undefined: there is none that can be read. */
-  read(): Promise<IdentityCopy | undefined>;
-  write(copy: IdentityCopy): Promise<void>;
+/** Persistent storage of the cache. It contains password hashes, so its file mode is restrictive. */
+export interface CacheFilePort {
+  /** Returns undefined if there is no readable file. */
+  read(): Promise<IdentitySnapshot | undefined>;
+  write(copy: IdentitySnapshot): Promise<void>;
 }
 
-export interface IdentityBookOptions {
+export interface IdentityCacheOptions {
   readonly store: IdentityPort;
-  readonly file: CopyFilePort;
+  readonly file: CacheFilePort;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const FOLLOW_MS = 2000;
-/** No approval is asked for longer. */
-const APPROVALS_MS = 8 * 24 * 3_600_000;
-/** No session lives longer but that of a wall board, which ends with those of its account. A minute is for clocks that differ. */
-const REVOKED_MS = ABSOLUTE_MS + 60_000;
+const POLL_INTERVAL_MS = 2000;
+/** How long approvals stay in the cache. No request is valid for longer. */
+const APPROVAL_RETENTION_MS = 8 * 24 * 3_600_000;
+/**
+ * How long session revocations are kept: the maximum session lifetime plus a minute for clock skew. Only wall board
+ * sessions last longer, and account-wide revocations, which end those, are never dropped.
+ */
+const REVOCATION_RETENTION_MS = ABSOLUTE_MS + 60_000;
 
-/** The stricter of both. Pure. */
+/** Merges two lists of revocations, keeping the later cut-off for each subject. Pure. */
 export function mergeRevocations(
   known: readonly Revocation[],
   more: readonly Revocation[],
@@ -53,8 +57,8 @@ export function mergeRevocations(
 }
 
 /**
- * Two people may have decided at one moment at two nodes that did not hear each other: what was refused or withdrawn is not
- * approved, on either. The store judges in the same way (plan-panel-statements.ts).
+ * Orders two versions of an approval. If two partitioned nodes decide at the same revision, a refusal or withdrawal
+ * wins over an approval on both. The store applies the same order (plan-panel-statements.ts).
  */
 function isLater(one: ApprovalRecord, before: ApprovalRecord): boolean {
   if (one.revision !== before.revision) return one.revision > before.revision;
@@ -62,7 +66,7 @@ function isLater(one: ApprovalRecord, before: ApprovalRecord): boolean {
   return JSON.stringify(one) > JSON.stringify(before);
 }
 
-/** The later revision of each. Pure. */
+/** Merges two lists of approvals, keeping the later revision of each, newest request first. Pure. */
 export function mergeApprovals(
   known: readonly ApprovalRecord[],
   more: readonly ApprovalRecord[],
@@ -75,7 +79,9 @@ export function mergeApprovals(
   return [...merged.values()].sort((a, b) => b.requestedWallMs - a.requestedWallMs);
 }
 
-/** The later revision of each, by name: no account is ever deleted. Pure. */
+/**
+ * Merges two lists of accounts, keeping the later revision of each, sorted by name. Accounts are never deleted. Pure.
+ */
 export function mergeAccounts(
   known: readonly AccountRecord[],
   more: readonly AccountRecord[],
@@ -88,27 +94,27 @@ export function mergeAccounts(
   return [...merged.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const EMPTY: IdentityCopy = { accounts: [], nodes: [], revocations: [], approvals: [] };
+const EMPTY: IdentitySnapshot = { accounts: [], nodes: [], revocations: [], approvals: [] };
 
-export class IdentityBook {
-  readonly #options: IdentityBookOptions;
-  #copy: IdentityCopy = EMPTY;
+export class IdentityCache {
+  readonly #options: IdentityCacheOptions;
+  #data: IdentitySnapshot = EMPTY;
   #written = '';
   #followedAtMs: number | undefined;
   #timer: Timer | undefined;
   #isStopped = false;
-  readonly #trouble: LastingTrouble;
+  readonly #errorLog: PersistentErrorLog;
 
-  constructor(options: IdentityBookOptions) {
+  constructor(options: IdentityCacheOptions) {
     this.#options = options;
-    this.#trouble = new LastingTrouble(options.clock);
+    this.#errorLog = new PersistentErrorLog(options.clock);
   }
 
-  /** Reads the file; never waits for the store. */
+  /** Loads the cache file and starts polling the store, without waiting for it. */
   async open(): Promise<void> {
-    this.#copy = (await this.#options.file.read()) ?? EMPTY;
-    this.#written = JSON.stringify(this.#copy);
-    void this.#follow();
+    this.#data = (await this.#options.file.read()) ?? EMPTY;
+    this.#written = JSON.stringify(this.#data);
+    void this.#poll();
   }
 
   stop(): void {
@@ -117,121 +123,121 @@ export class IdentityBook {
   }
 
   get accounts(): readonly AccountRecord[] {
-    return this.#copy.accounts;
+    return this.#data.accounts;
   }
 
   get nodes(): readonly PanelNodeRecord[] {
-    return this.#copy.nodes;
+    return this.#data.nodes;
   }
 
   get approvals(): readonly ApprovalRecord[] {
-    return this.#copy.approvals;
+    return this.#data.approvals;
   }
 
   get revocations(): readonly Revocation[] {
-    return this.#copy.revocations;
+    return this.#data.revocations;
   }
 
-  /** When the store was read last; undefined: not since the start. */
+  /** Wall time of the last successful read from the store; undefined if there has been none since start-up. */
   get followedAtMs(): number | undefined {
     return this.#followedAtMs;
   }
 
   findAccount(accountId: string): AccountRecord | undefined {
-    return this.#copy.accounts.find((one) => one.accountId === accountId);
+    return this.#data.accounts.find((one) => one.accountId === accountId);
   }
 
-  /** As people know him; of an account that is not known here its id. */
+  /** Returns the account's display name, or its ID if the account is not in the cache. */
   nameOf(accountId: string): string {
     return this.findAccount(accountId)?.displayName ?? accountId;
   }
 
   /**
-   * The account as it is since that revision, which another node has written: asked of the store when it is not here yet.
-   * Never rejects; without a store that answers, the last known one counts.
+   * Returns the account at `revision` or later, reading it from the store if another node wrote it and the cache is
+   * behind. Never rejects: if the store is unavailable, the cached account is returned.
    */
   async findRevision(accountId: string, revision: number): Promise<AccountRecord | undefined> {
     const known = this.findAccount(accountId);
     if ((known?.revision ?? 0) >= revision) return known;
     try {
       const written = await this.#options.store.findAccount(accountId);
-      if (written !== undefined) this.learn({ accounts: [written] });
+      if (written !== undefined) this.merge({ accounts: [written] });
     } catch {
-      // Whoever follows the store says in the log that it does not answer.
+      // The polling loop already logs store failures.
     }
     return this.findAccount(accountId);
   }
 
   findByName(name: string): AccountRecord | undefined {
     const wanted = name.trim().toLowerCase();
-    return this.#copy.accounts.find((one) => one.name === wanted);
+    return this.#data.accounts.find((one) => one.name === wanted);
   }
 
   findNode(nodeId: string): PanelNodeRecord | undefined {
-    return this.#copy.nodes.find((one) => one.nodeId === nodeId);
+    return this.#data.nodes.find((one) => one.nodeId === nodeId);
   }
 
-  /** Whether what is valid since then has been ended. */
+  /** Returns true if a token valid since `validSinceWallMs` has been revoked for any of the subjects. */
   isRevoked(subjects: readonly string[], validSinceWallMs: number): boolean {
-    return this.#copy.revocations.some(
+    return this.#data.revocations.some(
       ({ subject, beforeWallMs }) => subjects.includes(subject) && validSinceWallMs <= beforeWallMs,
     );
   }
 
-  /** What this node, or another one, has just decided, and this node's copy of the store may not have yet. */
-  learn(more: {
+  /** Merges recent changes from this or another node that the local replica of the store may not have yet. */
+  merge(more: {
     readonly accounts?: readonly AccountRecord[];
     readonly revocations?: readonly Revocation[];
     readonly approvals?: readonly ApprovalRecord[];
   }): void {
-    this.#take({
-      ...this.#copy,
-      accounts: mergeAccounts(this.#copy.accounts, more.accounts ?? []),
-      revocations: mergeRevocations(this.#copy.revocations, more.revocations ?? []),
-      approvals: mergeApprovals(this.#copy.approvals, more.approvals ?? []),
+    this.#update({
+      ...this.#data,
+      accounts: mergeAccounts(this.#data.accounts, more.accounts ?? []),
+      revocations: mergeRevocations(this.#data.revocations, more.revocations ?? []),
+      approvals: mergeApprovals(this.#data.approvals, more.approvals ?? []),
     });
   }
 
-  /** Reads this node's copy of the store now, which may be behind the leader's. Never rejects. */
+  /** Reloads from the local replica of the store, which may lag behind the leader. Never rejects. */
   async refresh(): Promise<void> {
     const { store, clock, log } = this.#options;
     const nowWallMs = Math.floor(clock.wallMs());
-    const since: CopySince = {
-      revokedWallMs: nowWallMs - REVOKED_MS,
-      requestedWallMs: nowWallMs - APPROVALS_MS,
+    const since: SnapshotSince = {
+      revokedWallMs: nowWallMs - REVOCATION_RETENTION_MS,
+      requestedWallMs: nowWallMs - APPROVAL_RETENTION_MS,
     };
     try {
-      const { accounts, nodes, revocations, approvals } = await store.readCopy(since);
-      this.#take({
-        accounts: mergeAccounts(this.#copy.accounts, accounts),
+      const { accounts, nodes, revocations, approvals } = await store.readSnapshot(since);
+      this.#update({
+        accounts: mergeAccounts(this.#data.accounts, accounts),
         nodes,
         revocations: mergeRevocations(this.#revokedSince(since), revocations),
-        approvals: mergeApprovals(this.#copy.approvals, approvals).filter(
+        approvals: mergeApprovals(this.#data.approvals, approvals).filter(
           (one) => one.requestedWallMs >= since.requestedWallMs,
         ),
       });
       this.#followedAtMs = clock.wallMs();
-      this.#trouble.end();
+      this.#errorLog.end();
     } catch (error) {
-      if (this.#trouble.isDue())
+      if (this.#errorLog.isDue())
         log.warn({ err: error }, 'accounts cannot be read, the last known ones count');
     }
   }
 
-  #revokedSince({ revokedWallMs }: CopySince): readonly Revocation[] {
-    return this.#copy.revocations.filter(
+  #revokedSince({ revokedWallMs }: SnapshotSince): readonly Revocation[] {
+    return this.#data.revocations.filter(
       (one) => one.beforeWallMs >= revokedWallMs || this.findAccount(one.subject) !== undefined,
     );
   }
 
-  async #follow(): Promise<void> {
+  async #poll(): Promise<void> {
     await this.refresh();
     if (this.#isStopped) return;
-    this.#timer = this.#options.clock.schedule(FOLLOW_MS, () => void this.#follow());
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#poll());
   }
 
-  #take(copy: IdentityCopy): void {
-    this.#copy = copy;
+  #update(copy: IdentitySnapshot): void {
+    this.#data = copy;
     const text = JSON.stringify(copy);
     if (text === this.#written) return;
     this.#written = text;

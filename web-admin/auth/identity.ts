@@ -1,6 +1,6 @@
 /**
- * Logging in: a password, then a second factor, then a session. Nothing here needs a quorum but what changes an account;
- * who logs in is judged by the last known copy, and wrong attempts are counted on this node (continuity rule 20).
+ * Authentication: a password, then 2FA, then a session. Only account changes need a quorum. Logins are checked against
+ * the identity cache, and failed attempts are counted on this node (continuity rule 20).
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Rng } from '../../cluster/base/rng.js';
@@ -15,44 +15,44 @@ import { isOperatingError } from '../../cluster/base/errors.js';
 import type { SignIn } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { FirstCodePort } from './first-code.js';
-import { ensureHouseAccount } from './enterprise-accounts.js';
-import type { HouseDirectoryPort, HouseSignInPort, SignInPending } from './enterprise-port.js';
-import type { IdentityBook } from './identity-cache.js';
+import { ensureExternalAccount } from './enterprise-accounts.js';
+import type { EnterpriseDirectoryPort, SsoPort, SignInPending } from './enterprise-port.js';
+import type { IdentityCache } from './identity-cache.js';
 import {
   ACCOUNT_RULES,
   ADDRESS_RULES,
   lockedForMs,
-  noteRight,
-  noteWrong,
+  recordSuccess,
+  recordFailure,
   subjectOfName,
   type LoginAttempts,
 } from './login-attempts.js';
-import type { PasskeysPort, Place } from './passkeys.js';
+import type { PasskeysPort, RelyingParty } from './passkeys.js';
 import { isWallBoard } from './model/roles.js';
 import { PasswordStrength } from './password-strength.js';
 import type { PasswordsPort } from './passwords.js';
-import { findProgram } from './api-keys.js';
+import { findApiClient } from './api-keys.js';
 import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
 import { decodeBase32, encodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 
-/** Accounts that the hospital keeps elsewhere; without any of it there are local ones only. */
-export interface House {
+/** The hospital's identity providers. If neither is configured, only local accounts exist. */
+export interface IdentityProviders {
   readonly settings: SignIn;
-  readonly directory?: HouseDirectoryPort;
-  readonly signIn?: HouseSignInPort;
+  readonly directory?: EnterpriseDirectoryPort;
+  readonly signIn?: SsoPort;
 }
 
 export interface IdentityOptions {
   readonly node: string;
   readonly siteId: string;
-  readonly book: IdentityBook;
+  readonly book: IdentityCache;
   readonly store: IdentityPort;
   readonly journal: IdentityJournalPort;
   readonly tokens: SessionTokens;
   readonly passwords: PasswordsPort;
   readonly passkeys: PasskeysPort;
   readonly firstCode: FirstCodePort;
-  readonly house: House;
+  readonly house: IdentityProviders;
   readonly nextId: () => string;
   readonly clock: Clock;
   readonly rng: Rng;
@@ -63,20 +63,28 @@ export interface Session {
   readonly claims: SessionClaims;
 }
 
-/** What a browser gets that has begun something, and the token that it brings back to end it. */
-export interface Begun<T> {
+/**
+ * The result of starting a two-request flow: the response for the browser, and the token that it sends back to finish.
+ */
+export interface StartedFlow<T> {
   readonly answer: T;
   readonly step: string;
 }
 
-/** Whoever finds a desk open gets no way in that lasts. */
+/**
+ * Passkeys can be changed only this soon after login, so that an unattended desk cannot be used to gain lasting access.
+ */
 const FRESH_LOGIN_MS = 10 * 60_000;
-/** Guesses that are sent all at once would be judged before the first wrong one counts. */
-const AT_ONCE_MAX = { account: 2, address: 20 } as const;
+/**
+ * Limits concurrent password checks. Otherwise a burst of guesses would all be verified before the first failure
+ * counted.
+ */
+const CONCURRENT_CHECKS_MAX = { account: 2, address: 20 } as const;
 
 /**
- * The account that is made by the one-time code. Nobody else may have these together (schema/roles.ts): before there is a
- * second person, to separate them would mean two accounts of the same one. The page of accounts says so until it is done.
+ * Roles of the account created with the one-time code. No other account may combine them (schema/roles.ts), but until
+ * there is a second user, separating them would only give one person two accounts. The accounts page shows a warning
+ * until they are separated.
  */
 const FIRST_ROLES = ['securityAdministrator', 'operations', 'dutyManager'] as const;
 
@@ -84,10 +92,10 @@ export class Identity {
   readonly #strength = new PasswordStrength();
   readonly options: IdentityOptions;
   #attempts: LoginAttempts = new Map();
-  /** By account: a code is good once (RFC 6238 section 5.2). */
+  /** The last accepted TOTP time step, by account ID. Each code is valid once (RFC 6238 section 5.2). */
   readonly #usedSteps = new Map<string, number>();
-  /** Passwords that are being looked at, by subject. */
-  readonly #underWay = new Map<string, number>();
+  /** The number of password checks in progress, by subject. */
+  readonly #checksInProgress = new Map<string, number>();
 
   constructor(options: IdentityOptions) {
     this.options = options;
@@ -98,43 +106,58 @@ export class Identity {
   }
 
   /**
-   * @returns the token of the second step
-   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; of an account of the house also PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE, STORE_...
+   * Verifies a user name and password.
+   * @returns The token for the 2FA step.
+   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; for a directory account also PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE,
+   *   STORE_...
    */
-  async passPassword(name: string, password: string, address: string): Promise<string> {
+  async verifyPassword(name: string, password: string, address: string): Promise<string> {
     const subjects = this.#subjectsAt(name, address);
     const account = await this.#attempt(subjects, () => this.#findByPassword(name, password));
     if (account === undefined || account.isDisabled) {
-      this.#noteWrong(subjects);
-      // Not what was typed: it may be a password in the wrong field.
+      this.#recordFailure(subjects);
+      // Do not record the name as typed: it may be a password entered in the wrong field.
       this.audit(account?.accountId ?? '', 'login', account?.name ?? '', 'refused', { factor: 'password' });
       throw panelErrors.PANEL_WRONG_LOGIN();
     }
-    this.#noteRight(subjects);
-    return this.#issueSecond(account);
+    this.#recordSuccess(subjects);
+    return this.#issuePendingToken(account);
   }
 
-  /** @returns where the browser goes, and what it has to bring back. @throws PANEL_NOT_FOUND, PANEL_DIRECTORY_AWAY */
-  beginHouseSignIn(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }> {
-    return this.#getHouseSignIn().begin(backUrl);
+  /**
+   * Starts single sign-on.
+   * @returns The provider's login URL, and the state that the browser must send back.
+   * @throws PANEL_NOT_FOUND, PANEL_DIRECTORY_AWAY
+   */
+  beginSso(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }> {
+    return this.#getSso().begin(backUrl);
   }
 
-  /** @throws PANEL_SIGN_IN_REFUSED, PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN, STORE_... */
-  async passHouseSignIn(url: string, pending: SignInPending): Promise<IssuedToken> {
-    const person = await this.#getHouseSignIn().finish(url, pending);
+  /**
+   * Completes single sign-on.
+   * @returns A session token if the provider has performed 2FA, otherwise a token for the 2FA step.
+   * @throws PANEL_SIGN_IN_REFUSED, PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN,
+   *   STORE_...
+   */
+  async finishSso(url: string, pending: SignInPending): Promise<IssuedToken> {
+    const person = await this.#getSso().finish(url, pending);
     const groups = this.options.house.settings.oidc?.groups ?? [];
-    const account = await ensureHouseAccount(this, person, groups);
+    const account = await ensureExternalAccount(this, person, groups);
     if (account.isDisabled) {
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'oidc' });
       throw panelErrors.PANEL_WRONG_LOGIN();
     }
     return person.hasSecondFactor
       ? { kind: 'session', token: await this.#issueSession(account, 'oidc') }
-      : { kind: 'second', token: await this.#issueSecond(account) };
+      : { kind: 'second', token: await this.#issuePendingToken(account) };
   }
 
-  /** @throws PANEL_LOCKED, PANEL_WRONG_FIRST_CODE, PANEL_NOT_FIRST, PANEL_WEAK_PASSWORD, STORE_... */
-  async makeFirst(
+  /**
+   * Creates the site's first account with the one-time code.
+   * @returns The token for the 2FA step.
+   * @throws PANEL_LOCKED, PANEL_WRONG_FIRST_CODE, PANEL_NOT_FIRST, PANEL_WEAK_PASSWORD, STORE_...
+   */
+  async createFirstAccount(
     input: {
       readonly code: string;
       readonly name: string;
@@ -144,12 +167,13 @@ export class Identity {
     address: string,
   ): Promise<string> {
     const { book, store, firstCode } = this.options;
-    // Nobody guesses 100 bits; a lock for all would only keep out whoever sets up the site.
+    // Lock out per client address only. A 100-bit code cannot be guessed, and a global lockout would only block the
+    // installer.
     const subjects = this.#subjectsAt('first account', address);
     this.#refuseLocked(subjects);
     if (!this.isFirst) throw panelErrors.PANEL_NOT_FIRST();
-    if (!firstCode.isRight(input.code)) {
-      this.#noteWrong(subjects);
+    if (!firstCode.matches(input.code)) {
+      this.#recordFailure(subjects);
       throw panelErrors.PANEL_WRONG_FIRST_CODE();
     }
     const account = this.newRecord({
@@ -157,13 +181,13 @@ export class Identity {
       displayName: input.displayName,
       roles: FIRST_ROLES,
       departments: [],
-      passwordHash: await this.hashNew(input.password, input),
+      passwordHash: await this.hashNewPassword(input.password, input),
       by: 'first code',
     });
     if (!(await store.addFirst(account))) throw panelErrors.PANEL_NOT_FIRST();
-    book.learn({ accounts: [account] });
+    book.merge({ accounts: [account] });
     this.audit(account.accountId, 'firstAccount', account.name, 'done', {});
-    return this.#issueSecond(account);
+    return this.#issuePendingToken(account);
   }
 
   newRecord(input: {
@@ -189,38 +213,46 @@ export class Identity {
     };
   }
 
-  /** Who has passed the first step. */
-  async findSecond(token: string): Promise<Session | undefined> {
+  /** Resolves the token of a login whose password was verified and whose 2FA is pending. */
+  async findPendingLogin(token: string): Promise<Session | undefined> {
     return this.#find('second', token);
   }
 
-  /** Undefined: not logged in, over, revoked, or the account is gone. */
+  /**
+   * Resolves a session token. Returns undefined if it is invalid, expired or revoked, or its account is disabled or
+   * unknown.
+   */
   async findSession(token: string): Promise<Session | undefined> {
     return this.#find('session', token);
   }
 
-  /** Whatever its token says: somebody has ended it, or the account is closed or gone. */
+  /**
+   * Returns true if the session was revoked or its account is disabled or unknown, regardless of the token's expiry.
+   */
   isEnded({ accountId, sessionId, validSinceWallMs }: SessionClaims): boolean {
     const { book } = this.options;
     const isClosed = book.findAccount(accountId)?.isDisabled ?? true;
     return isClosed || book.isRevoked([sessionId, accountId], validSinceWallMs);
   }
 
-  /** Undefined: no key of a program. */
-  findProgram(key: string): Session | undefined {
-    return findProgram(this.options.book, key, this.options.clock.wallMs());
+  /** Resolves an API key. Returns undefined if it is not valid. */
+  findApiClient(key: string): Session | undefined {
+    return findApiClient(this.options.book, key, this.options.clock.wallMs());
   }
 
-  /** Somebody else wants to log in here. */
-  leaveSecond({ claims }: Session): void {
+  /** Cancels a pending 2FA step, so that another user can log in. */
+  cancelPendingLogin({ claims }: Session): void {
     this.#revoke(claims.sessionId, claims.expiresWallMs);
   }
 
-  /** A new key; it counts once a code of it was given. @throws PANEL_BAD_REQUEST */
+  /**
+   * Generates a TOTP secret, which is saved once a valid code for it is submitted.
+   * @throws PANEL_BAD_REQUEST if the account already has 2FA.
+   */
   async beginEnrolment({
     account,
     claims,
-  }: Session): Promise<Begun<{ readonly key: string; readonly uri: string }>> {
+  }: Session): Promise<StartedFlow<{ readonly key: string; readonly uri: string }>> {
     if (account.totpKey !== undefined || account.passkeys.length > 0)
       throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the account has a second factor' });
     const key = encodeBase32(this.options.rng.bytes(TOTP_KEY_BYTES));
@@ -229,17 +261,18 @@ export class Identity {
   }
 
   /**
-   * @param step of `beginEnrolment`, of an account that has no key yet
-   * @returns the token of the session
-   * @throws PANEL_LOCKED, PANEL_WRONG_CODE, STORE_... when a key is enrolled
+   * Verifies a TOTP code and completes the login.
+   * @param step The token from `beginEnrolment`, for an account that has no TOTP secret yet.
+   * @returns The session token.
+   * @throws PANEL_LOCKED, PANEL_WRONG_CODE; during enrolment also STORE_...
    */
-  async passTotp(session: Session, code: string, address: string, step: string): Promise<string> {
+  async verifyTotp(session: Session, code: string, address: string, step: string): Promise<string> {
     const { account, claims } = session;
     const subjects = this.#subjects(account.name, address);
     this.#refuseLocked(subjects);
     const enrolled = account.totpKey ?? (await this.#findStep(claims, step)).totpKey;
     if (enrolled === undefined || !this.#isCodeRight(account.accountId, enrolled, code)) {
-      this.#noteWrong(subjects);
+      this.#recordFailure(subjects);
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'totp' });
       throw panelErrors.PANEL_WRONG_CODE();
     }
@@ -250,16 +283,23 @@ export class Identity {
     return this.#open(opened, 'totp', subjects);
   }
 
-  async passkeyLoginOptions({ account, claims }: Session, place: Place): Promise<Begun<object>> {
-    const options = await this.options.passkeys.loginOptions(account, place);
+  async passkeyLoginOptions(
+    { account, claims }: Session,
+    relyingParty: RelyingParty,
+  ): Promise<StartedFlow<object>> {
+    const options = await this.options.passkeys.loginOptions(account, relyingParty);
     return this.#begin(claims, options, { challenge: options.challenge });
   }
 
-  /** @throws PANEL_LOCKED, PANEL_WRONG_PASSKEY */
-  async passPasskey(
+  /**
+   * Verifies a passkey response and completes the login.
+   * @returns The session token.
+   * @throws PANEL_LOCKED, PANEL_WRONG_PASSKEY
+   */
+  async verifyPasskey(
     session: Session,
     { response, step }: PasskeyAnswer,
-    place: Place,
+    relyingParty: RelyingParty,
     address: string,
   ): Promise<string> {
     const { account, claims } = session;
@@ -267,34 +307,44 @@ export class Identity {
     this.#refuseLocked(subjects);
     const { challenge } = await this.#findStep(claims, step);
     const isRight =
-      challenge !== undefined && (await this.options.passkeys.isLogin(account, response, challenge, place));
+      challenge !== undefined &&
+      (await this.options.passkeys.isLogin(account, response, challenge, relyingParty));
     if (!isRight) {
-      this.#noteWrong(subjects);
+      this.#recordFailure(subjects);
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'passkey' });
       throw panelErrors.PANEL_WRONG_PASSKEY();
     }
     return this.#open(session, 'passkey', subjects);
   }
 
-  /** @throws PANEL_LOGIN_TOO_OLD */
-  async passkeyOptions({ account, claims }: Session, place: Place): Promise<Begun<object>> {
+  /**
+   * Starts the registration of a passkey.
+   * @throws PANEL_LOGIN_TOO_OLD
+   */
+  async passkeyOptions(
+    { account, claims }: Session,
+    relyingParty: RelyingParty,
+  ): Promise<StartedFlow<object>> {
     this.#refuseOldLogin(claims);
-    const options = await this.options.passkeys.registrationOptions(account, place);
+    const options = await this.options.passkeys.registrationOptions(account, relyingParty);
     return this.#begin(claims, options, { challenge: options.challenge });
   }
 
-  /** @throws PANEL_WRONG_PASSKEY, STORE_... */
+  /**
+   * Verifies a registration response and saves the passkey.
+   * @throws PANEL_WRONG_PASSKEY, STORE_...
+   */
   async addPasskey(
     { account, claims }: Session,
     name: string,
     { response, step }: PasskeyAnswer,
-    place: Place,
+    relyingParty: RelyingParty,
   ): Promise<void> {
     const { challenge } = await this.#findStep(claims, step);
     const made =
       challenge === undefined
         ? undefined
-        : await this.options.passkeys.findRegistered(response, challenge, place);
+        : await this.options.passkeys.findRegistered(response, challenge, relyingParty);
     const isKnown = account.passkeys.some(({ id }) => id === made?.id);
     if (made === undefined || isKnown) throw panelErrors.PANEL_WRONG_PASSKEY();
     const passkey = { ...made, name, addedWallMs: Math.floor(this.options.clock.wallMs()) };
@@ -302,20 +352,29 @@ export class Identity {
     this.audit(account.accountId, 'passkeyAdded', account.name, 'done', { name });
   }
 
-  /** @throws PANEL_LOGIN_TOO_OLD, PANEL_NOT_FOUND, PANEL_LAST_FACTOR, PANEL_CHANGED_MEANWHILE, STORE_... */
+  /**
+   * Removes a passkey from the user's own account.
+   * @throws PANEL_LOGIN_TOO_OLD, PANEL_NOT_FOUND, PANEL_LAST_FACTOR, PANEL_CHANGED_MEANWHILE, STORE_...
+   */
   async removePasskey({ account, claims }: Session, id: string): Promise<void> {
     this.#refuseOldLogin(claims);
     const removed = account.passkeys.find((one) => one.id === id);
     if (removed === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'passkey', id: id.slice(0, 20) });
     const passkeys = account.passkeys.filter((one) => one.id !== id);
-    // Whoever knew the password alone could enrol a second factor of his own.
+    // Without any 2FA method, an attacker who knows only the password could enrol one.
     if (account.totpKey === undefined && passkeys.length === 0) throw panelErrors.PANEL_LAST_FACTOR();
     await this.change(account, { passkeys }, account.accountId);
     this.audit(account.accountId, 'passkeyRemoved', account.name, 'done', { name: removed.name });
   }
 
-  /** Of a password that somebody chooses. @throws PANEL_WEAK_PASSWORD */
-  async hashNew(password: string, owner: Pick<AccountRecord, 'name' | 'displayName'>): Promise<string> {
+  /**
+   * Checks the strength of a new password and hashes it.
+   * @throws PANEL_WEAK_PASSWORD
+   */
+  async hashNewPassword(
+    password: string,
+    owner: Pick<AccountRecord, 'name' | 'displayName'>,
+  ): Promise<string> {
     const { siteId, passwords } = this.options;
     if (await this.#strength.isGuessable(password, ['wardline', siteId, owner.name, owner.displayName]))
       throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is known, or easily guessed' });
@@ -323,8 +382,8 @@ export class Identity {
   }
 
   /**
-   * Whoever knew the old one is out as well.
-   * @returns the token by which this session goes on
+   * Changes the user's password and revokes all other sessions of the account.
+   * @returns A replacement token for the current session.
    * @throws PANEL_LOCKED, PANEL_WRONG_PASSWORD, PANEL_WEAK_PASSWORD, STORE_...
    */
   async changePassword(session: Session, old: string, password: string, address: string): Promise<string> {
@@ -333,22 +392,25 @@ export class Identity {
     if (account.origin !== undefined) throw panelErrors.PANEL_KEPT_ELSEWHERE({ name: account.name });
     const subjects = this.#subjectsAt(account.name, address);
     if (!(await this.#attempt(subjects, () => passwords.verify(account.passwordHash, old)))) {
-      this.#noteWrong(subjects);
+      this.#recordFailure(subjects);
       throw panelErrors.PANEL_WRONG_PASSWORD();
     }
-    this.#noteRight(subjects);
+    this.#recordSuccess(subjects);
     if (password === old) throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'it is the one that you have' });
-    const passwordHash = await this.hashNew(password, account);
+    const passwordHash = await this.hashNewPassword(password, account);
     const changed = await this.change(account, { passwordHash, isPasswordGiven: false }, account.accountId);
     this.audit(account.accountId, 'passwordChanged', account.name, 'done', {});
-    return this.endOthers({ account: changed, claims: session.claims });
+    return this.revokeOtherSessions({ account: changed, claims: session.claims });
   }
 
-  /** @returns the token by which this session goes on, alone of all of the account */
-  endOthers(session: Session): Promise<string> {
+  /**
+   * Revokes all sessions of the account except the current one.
+   * @returns A replacement token for the current session.
+   */
+  revokeOtherSessions(session: Session): Promise<string> {
     const { account } = session;
     this.revokeAll(account, account.accountId);
-    // What is valid since the moment of a revocation is ended by it.
+    // A revocation also covers its own millisecond, so the new token must be valid from the next one.
     const validSinceWallMs = this.options.clock.wallMs() + 1;
     return this.renew({ account, claims: { ...session.claims, validSinceWallMs } });
   }
@@ -367,7 +429,7 @@ export class Identity {
   }
 
   logOut({ account, claims }: Session): void {
-    // The session has one more token than it knows of: a renewal may be on its way.
+    // Revoke by session ID rather than by token, because a renewal in flight may issue another token.
     this.#revoke(claims.sessionId, claims.expiresWallMs);
     this.audit(account.accountId, 'logout', account.name, 'done', {});
   }
@@ -377,12 +439,18 @@ export class Identity {
     this.audit(by, 'sessionsRevoked', account.name, 'done', {});
   }
 
-  /** Writes the next revision and sees it. @throws PANEL_CHANGED_MEANWHILE, STORE_... */
+  /**
+   * Writes the account's next revision with `fields` changed, and updates the cache.
+   * @throws PANEL_CHANGED_MEANWHILE, STORE_...
+   */
   change(account: AccountRecord, fields: Partial<AccountRecord>, by: string): Promise<AccountRecord> {
     return this.replace({ ...account, ...fields }, by);
   }
 
-  /** As `change`. @param account with the revision before */
+  /**
+   * Like `change`, but replaces the whole record.
+   * @param account The new content, still with the current revision number.
+   */
   async replace(account: AccountRecord, by: string): Promise<AccountRecord> {
     const { store, book, clock } = this.options;
     const next: AccountRecord = {
@@ -392,7 +460,7 @@ export class Identity {
       changedWallMs: Math.floor(clock.wallMs()),
     };
     if (!(await store.replace(next))) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: account.name });
-    book.learn({ accounts: [next] });
+    book.merge({ accounts: [next] });
     return next;
   }
 
@@ -416,18 +484,18 @@ export class Identity {
     });
   }
 
-  /** Whoever has a local account does not depend on the directory: it is not asked for him. */
+  /** Authenticates by password. The directory is never queried for a local account. */
   async #findByPassword(name: string, password: string): Promise<AccountRecord | undefined> {
     const { book, passwords, house } = this.options;
     const account = book.findByName(name);
-    // Of every name, so that the time does not tell which are known here.
+    // Verify even for unknown names, so that response times do not reveal which accounts exist.
     const isRight = await passwords.verify(account?.passwordHash, password);
     const isLocal = account !== undefined && account.origin === undefined;
     if (isLocal || house.directory === undefined || this.isFirst) return isRight ? account : undefined;
     try {
-      const person = await house.directory.findPerson(name.trim(), password);
+      const person = await house.directory.authenticateUser(name.trim(), password);
       if (person === undefined) return undefined;
-      return await ensureHouseAccount(this, person, house.settings.ldap?.groups ?? []);
+      return await ensureExternalAccount(this, person, house.settings.ldap?.groups ?? []);
     } catch (error) {
       const why = isOperatingError(error) ? error.code : 'fault';
       this.audit(account?.accountId ?? '', 'login', account?.name ?? '', 'failed', {
@@ -438,9 +506,9 @@ export class Identity {
     }
   }
 
-  #getHouseSignIn(): HouseSignInPort {
+  #getSso(): SsoPort {
     const { signIn } = this.options.house;
-    // Before there is a local account, nobody would be there for the night in which the house has no directory.
+    // Require a local account first, so that the panel stays accessible during a directory outage.
     if (signIn === undefined || this.isFirst)
       throw panelErrors.PANEL_NOT_FOUND({ what: 'sign-in page', id: 'oidc' });
     return signIn;
@@ -449,23 +517,23 @@ export class Identity {
   async #attempt<T>(subjects: Subjects, work: () => Promise<T>): Promise<T> {
     this.#refuseLocked(subjects);
     const counted = [subjects.account, subjects.address];
-    const isCrowd =
-      (this.#underWay.get(subjects.account) ?? 0) >= AT_ONCE_MAX.account ||
-      (this.#underWay.get(subjects.address) ?? 0) >= AT_ONCE_MAX.address;
-    if (isCrowd) throw panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: 1 });
-    for (const one of counted) this.#underWay.set(one, (this.#underWay.get(one) ?? 0) + 1);
+    const isOverLimit =
+      (this.#checksInProgress.get(subjects.account) ?? 0) >= CONCURRENT_CHECKS_MAX.account ||
+      (this.#checksInProgress.get(subjects.address) ?? 0) >= CONCURRENT_CHECKS_MAX.address;
+    if (isOverLimit) throw panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: 1 });
+    for (const one of counted) this.#checksInProgress.set(one, (this.#checksInProgress.get(one) ?? 0) + 1);
     try {
       return await work();
     } finally {
       for (const one of counted) {
-        const left = (this.#underWay.get(one) ?? 1) - 1;
-        if (left > 0) this.#underWay.set(one, left);
-        else this.#underWay.delete(one);
+        const left = (this.#checksInProgress.get(one) ?? 1) - 1;
+        if (left > 0) this.#checksInProgress.set(one, left);
+        else this.#checksInProgress.delete(one);
       }
     }
   }
 
-  #issueSecond(account: AccountRecord): Promise<string> {
+  #issuePendingToken(account: AccountRecord): Promise<string> {
     const { tokens, nextId, clock } = this.options;
     return tokens.issue('second', {
       accountId: account.accountId,
@@ -476,13 +544,16 @@ export class Identity {
   }
 
   async #open({ account, claims }: Session, factor: string, subjects: Subjects): Promise<string> {
-    this.#noteRight(subjects);
-    // The first step is used up.
+    this.#recordSuccess(subjects);
+    // The 2FA token is single-use.
     this.#revoke(claims.sessionId, claims.expiresWallMs);
     return this.#issueSession(account, factor, claims.validSinceWallMs);
   }
 
-  /** @param validSinceWallMs when the password was right: what was ended between the two steps stays so */
+  /**
+   * Issues a session token and audits the login.
+   * @param validSinceWallMs When the password was verified, so that a revocation between the two steps still applies.
+   */
   #issueSession(account: AccountRecord, factor: string, validSinceWallMs?: number): Promise<string> {
     this.audit(account.accountId, 'login', account.name, 'done', { factor });
     const { tokens, nextId, clock } = this.options;
@@ -513,11 +584,14 @@ export class Identity {
 
   #revoke(subject: string, beforeWallMs: number): void {
     const revocation = { subject, beforeWallMs };
-    this.options.book.learn({ revocations: [revocation] });
+    this.options.book.merge({ revocations: [revocation] });
     this.options.journal.revoke(revocation);
   }
 
-  /** Of a password, or the one-time code. Whoever guesses at one desk keeps nobody out who knows it at another. */
+  /**
+   * Returns the lockout subjects for a password or one-time code. They are per client address, so guessing at one desk
+   * does not lock the user out at another.
+   */
   #subjectsAt(name: string, address: string): Subjects {
     return {
       account: `${this.#subjects(name, address).account} at ${address}`,
@@ -525,7 +599,7 @@ export class Identity {
     };
   }
 
-  /** Of a second factor, for which the password was right. */
+  /** Returns the lockout subjects for 2FA. The password was correct, so the account is locked for all addresses. */
   #subjects(name: string, address: string): Subjects {
     return { account: subjectOfName(name), address: `address ${address}` };
   }
@@ -541,17 +615,17 @@ export class Identity {
     if (waitMs > 0) throw panelErrors.PANEL_LOCKED({ seconds: Math.ceil(waitMs / 1000) });
   }
 
-  #noteRight({ account, address }: Subjects): void {
-    this.#attempts = noteRight(this.#attempts, account, address);
+  #recordSuccess({ account, address }: Subjects): void {
+    this.#attempts = recordSuccess(this.#attempts, account, address);
   }
 
-  #noteWrong({ account, address }: Subjects): void {
+  #recordFailure({ account, address }: Subjects): void {
     const nowMs = this.options.clock.monotonicMs();
-    this.#attempts = noteWrong(this.#attempts, account, ACCOUNT_RULES, nowMs);
-    this.#attempts = noteWrong(this.#attempts, address, ADDRESS_RULES, nowMs);
+    this.#attempts = recordFailure(this.#attempts, account, ACCOUNT_RULES, nowMs);
+    this.#attempts = recordFailure(this.#attempts, address, ADDRESS_RULES, nowMs);
   }
 
-  async #begin<T>({ sessionId }: SessionClaims, answer: T, step: Step): Promise<Begun<T>> {
+  async #begin<T>({ sessionId }: SessionClaims, answer: T, step: Step): Promise<StartedFlow<T>> {
     return { answer, step: await this.options.tokens.issueStep(sessionId, step) };
   }
 
@@ -561,7 +635,7 @@ export class Identity {
 }
 
 interface PasskeyAnswer {
-  /** Of the browser. */
+  /** The browser's WebAuthn response. */
   readonly response: unknown;
   readonly step: string;
 }

@@ -1,9 +1,10 @@
 /**
- * The directory of the hospital: LDAP, Active Directory. The only file that knows the package ldapts.
+ * Authenticates users against the hospital's LDAP or Active Directory servers. This is the only file that imports
+ * ldapts.
  *
- *     a server -> TLS -> bind as the reader -> the person -> which of the groups -> bind as the person
+ *     connect over TLS -> bind as the reader -> find the user -> check the groups -> bind as the user
  *
- * What somebody types as a name goes into a filter as a value, never as text of a filter (RFC 4515).
+ * The user name is passed as a filter value and is never concatenated into filter text (RFC 4515).
  */
 import { readFile } from 'node:fs/promises';
 import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError } from 'ldapts';
@@ -11,10 +12,10 @@ import type { Clock } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { LdapSettings } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
-import type { HouseDirectoryPort, HousePerson } from './enterprise-port.js';
+import type { EnterpriseDirectoryPort, ExternalUser } from './enterprise-port.js';
 
-/** For all that one server is asked; whoever waits may be in a hurry. */
-const SERVER_MS_MAX = 3000;
+/** Timeout for the whole exchange with one server. It is short because the login may be urgent. */
+const SERVER_TIMEOUT_MS = 3000;
 
 interface Found {
   readonly dn: string;
@@ -24,7 +25,7 @@ interface Found {
 
 type Entry = Readonly<Record<string, unknown>>;
 
-/** The first value of an attribute, whose name servers write as they like. */
+/** Returns the first value of an attribute. Servers vary in the letter case of attribute names. */
 function valueOf(entry: Entry, attribute: string): string {
   const key = Object.keys(entry).find((one) => one.toLowerCase() === attribute.toLowerCase());
   const value = [key === undefined ? '' : entry[key]].flat()[0];
@@ -37,9 +38,9 @@ export interface LdapDirectoryOptions {
   readonly log: Log;
 }
 
-export class LdapDirectory implements HouseDirectoryPort {
+export class LdapDirectory implements EnterpriseDirectoryPort {
   readonly #options: LdapDirectoryOptions;
-  /** Whoever answered last is asked first. */
+  /** The servers in the order in which they are tried; the last one that responded comes first. */
   #servers: readonly string[];
 
   constructor(options: LdapDirectoryOptions) {
@@ -47,13 +48,13 @@ export class LdapDirectory implements HouseDirectoryPort {
     this.#servers = options.settings.servers;
   }
 
-  async findPerson(name: string, password: string): Promise<HousePerson | undefined> {
-    // Without a password a bind is one of nobody, and succeeds (RFC 4513 section 5.1.2).
+  async authenticateUser(name: string, password: string): Promise<ExternalUser | undefined> {
+    // A bind with an empty password is an unauthenticated bind and succeeds (RFC 4513 section 5.1.2).
     if (password === '') return undefined;
     const { log } = this.#options;
     for (const server of this.#servers) {
       try {
-        const person = await this.#ask(server, name, password);
+        const person = await this.#queryServer(server, name, password);
         this.#servers = [server, ...this.#servers.filter((one) => one !== server)];
         return person;
       } catch (error) {
@@ -63,27 +64,27 @@ export class LdapDirectory implements HouseDirectoryPort {
     throw panelErrors.PANEL_DIRECTORY_AWAY();
   }
 
-  async #ask(server: string, name: string, password: string): Promise<HousePerson | undefined> {
+  async #queryServer(server: string, name: string, password: string): Promise<ExternalUser | undefined> {
     const { caFile, readerDn, readerPasswordFile } = this.#options.settings;
-    // Read each time: a password that was changed needs no restart.
+    // Read the files on every login, so that a changed password needs no restart.
     const [ca, readerPassword] = await Promise.all([
       caFile === undefined ? undefined : readFile(caFile, 'utf8'),
       readFile(readerPasswordFile, 'utf8'),
     ]);
     const client = new Client({
       url: server,
-      timeout: SERVER_MS_MAX,
-      connectTimeout: SERVER_MS_MAX,
+      timeout: SERVER_TIMEOUT_MS,
+      connectTimeout: SERVER_TIMEOUT_MS,
       tlsOptions: { minVersion: 'TLSv1.2', ...(ca === undefined ? {} : { ca }) },
     });
     const over = new AbortController();
     const tooLate = async (): Promise<never> => {
-      await this.#options.clock.sleep(SERVER_MS_MAX, over.signal);
-      throw new Error(`no answer within ${String(SERVER_MS_MAX)} ms`);
+      await this.#options.clock.sleep(SERVER_TIMEOUT_MS, over.signal);
+      throw new Error(`no answer within ${String(SERVER_TIMEOUT_MS)} ms`);
     };
-    const work = async (): Promise<HousePerson | undefined> => {
+    const work = async (): Promise<ExternalUser | undefined> => {
       await client.bind(readerDn, readerPassword.trim());
-      return this.#prove(client, name, password);
+      return this.#authenticate(client, name, password);
     };
     try {
       return await Promise.race([work(), tooLate()]);
@@ -93,7 +94,7 @@ export class LdapDirectory implements HouseDirectoryPort {
     }
   }
 
-  async #prove(client: Client, name: string, password: string): Promise<HousePerson | undefined> {
+  async #authenticate(client: Client, name: string, password: string): Promise<ExternalUser | undefined> {
     const found = await this.#find(client, name);
     if (found === undefined) return undefined;
     const groups = await this.#findGroups(client, found.dn);
@@ -107,7 +108,7 @@ export class LdapDirectory implements HouseDirectoryPort {
     return { from: 'ldap', subject, name: subject, displayName, groups, hasSecondFactor: false };
   }
 
-  /** Undefined for nobody, and for two: which of them it is nobody can say. */
+  /** Finds the user's entry. Returns undefined if there is none or the name is ambiguous. */
   async #find(client: Client, name: string): Promise<Found | undefined> {
     const { peopleDn, nameAttribute, displayNameAttribute } = this.#options.settings;
     const { searchEntries } = await client.search(peopleDn, {
@@ -123,7 +124,7 @@ export class LdapDirectory implements HouseDirectoryPort {
     return { dn: entry.dn, name: known, displayName: valueOf(entry, displayNameAttribute) || known };
   }
 
-  /** Each group is asked whether it has the person: how a DN is written is the server's matter. */
+  /** Searches each configured group for the member, which leaves DN comparison to the server. */
   async #findGroups(client: Client, dn: string): Promise<readonly string[]> {
     const { groups, memberAttribute } = this.#options.settings;
     const filter = new EqualityFilter({ attribute: memberAttribute, value: dn });
@@ -132,7 +133,7 @@ export class LdapDirectory implements HouseDirectoryPort {
         const { searchEntries } = await client.search(group, { scope: 'base', filter, attributes: ['1.1'] });
         return searchEntries.length > 0;
       } catch (error) {
-        // A group that the directory does not have yet has no member.
+        // A group that does not exist in the directory yet has no members.
         if (error instanceof NoSuchObjectError) return false;
         throw error;
       }

@@ -1,8 +1,9 @@
 /**
- * Wrong passwords and codes, counted on this node alone, because it must work without any other (continuity rule 20).
- * Pure. Subjects are names and addresses; what is locked is refused before anything is compared.
+ * Counts failed passwords and codes. The counts are local to this node, because login must work without any other node
+ * (continuity rule 20). Subjects are user names and client addresses. A locked subject is rejected before any
+ * credential is compared. Pure.
  *
- *     FREE_ATTEMPTS wrong ones cost nothing -> then a lock that doubles with each further one -> forgotten after FORGET_MS
+ *     `free` failures cost nothing -> each further failure doubles the lockout -> forgotten after `forgetMs`
  */
 
 interface Attempts {
@@ -11,7 +12,7 @@ interface Attempts {
   readonly lockedUntilMs: number;
 }
 
-/** By subject. */
+/** Failed attempts, keyed by subject. */
 export type LoginAttempts = ReadonlyMap<string, Attempts>;
 
 export interface AttemptRules {
@@ -27,7 +28,7 @@ export const ACCOUNT_RULES: AttemptRules = {
   lockMsMax: 900_000,
   forgetMs: 3_600_000,
 };
-/** Many people may sit behind one address. */
+/** Addresses get more free attempts, because many users may share one. */
 export const ADDRESS_RULES: AttemptRules = {
   free: 30,
   lockMs: 30_000,
@@ -35,11 +36,11 @@ export const ADDRESS_RULES: AttemptRules = {
   forgetMs: 3_600_000,
 };
 
-/** A stranger who makes up names must not fill the memory. */
+/** Bounds the memory that an attacker can consume with made-up names. */
 const SUBJECTS_MAX = 10_000;
 const NAME_LENGTH_MAX = 64;
 
-/** @returns how long the subject still has to wait; 0: it may try */
+/** Returns the subject's remaining lockout in milliseconds, or 0 if it is not locked. */
 export function lockedForMs(attempts: LoginAttempts, subject: string, nowMs: number): number {
   return Math.max(0, (attempts.get(subject)?.lockedUntilMs ?? 0) - nowMs);
 }
@@ -50,7 +51,7 @@ function withoutOldest(attempts: Map<string, Attempts>): Map<string, Attempts> {
   return attempts;
 }
 
-export function noteWrong(
+export function recordFailure(
   attempts: LoginAttempts,
   subject: string,
   rules: AttemptRules,
@@ -62,17 +63,18 @@ export function noteWrong(
   const beyond = wrong - rules.free;
   const lockMs = beyond <= 0 ? 0 : Math.min(rules.lockMs * 2 ** (beyond - 1), rules.lockMsMax);
   const next = new Map(attempts);
-  // Put anew, so that the map stays in the order of the last attempt.
+  // Delete and re-insert to keep the map ordered by last attempt.
   next.delete(subject);
   next.set(subject, { wrong, lastWallMs: nowMs, lockedUntilMs: nowMs + lockMs });
   return withoutOldest(next);
 }
 
 /**
- * What the account has had wrong is taken off its address, too: mistyping must not lock out a house that has one address.
- * What others have had wrong there stays, or whoever has an account could guess at theirs for ever.
+ * Records a successful login. The account's failures are also deducted from its client address, so that typing errors
+ * do not lock out a hospital behind one address. Failures of other accounts stay, or any user could guess other
+ * passwords indefinitely.
  */
-export function noteRight(attempts: LoginAttempts, account: string, address: string): LoginAttempts {
+export function recordSuccess(attempts: LoginAttempts, account: string, address: string): LoginAttempts {
   const next = new Map(attempts);
   const own = next.get(account)?.wrong ?? 0;
   next.delete(account);
@@ -82,8 +84,9 @@ export function noteRight(attempts: LoginAttempts, account: string, address: str
 }
 
 /**
- * One subject for all ways to write a name by which an account may be found, here (identity-cache.ts) or in a directory, which
- * takes no notice of case, accents, width and spaces. Names that look alike share their lock.
+ * Returns the lockout subject for a user name. All spellings that could match one account, locally (identity-book.ts)
+ * or in a directory that ignores case, accents, width and spaces, map to the same subject. Similar-looking names
+ * therefore share a lockout.
  */
 export function subjectOfName(name: string): string {
   const folded = name.normalize('NFKD').toLowerCase();

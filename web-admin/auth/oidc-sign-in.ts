@@ -1,6 +1,6 @@
 /**
- * The sign-in page of the hospital: OpenID Connect, authorization code with PKCE, state and nonce. The only file that knows
- * the package openid-client.
+ * Single sign-on with OpenID Connect: authorization code flow with PKCE, state and nonce. This is the only file that
+ * imports openid-client.
  */
 import { readFile } from 'node:fs/promises';
 import { request } from 'node:https';
@@ -22,18 +22,21 @@ import { describeErrorChain } from '../../cluster/base/errors.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
-import type { HousePerson, HouseSignInPort, SignInPending } from './enterprise-port.js';
+import type { ExternalUser, SsoPort, SignInPending } from './enterprise-port.js';
 
-const ANSWER_SECONDS_MAX = 4;
-const ANSWER_BYTES_MAX = 1024 * 1024;
-/** Keys and addresses of a provider change, if seldom. */
-const DESCRIPTION_MS = 3_600_000;
-/** RFC 8176: more than one factor was asked for. */
+const RESPONSE_TIMEOUT_SECONDS = 4;
+const RESPONSE_BYTES_MAX = 1024 * 1024;
+/** How long the provider's discovery metadata is cached. Its keys and endpoints change occasionally. */
+const DISCOVERY_TTL_MS = 3_600_000;
+/** The `amr` value for multi-factor authentication (RFC 8176). */
 const TWO_FACTORS = 'mfa';
 
 type Claims = Readonly<Record<string, unknown>>;
 
-/** Node's own fetch knows no authority of the hospital. Never anything but TLS: node:https refuses another protocol. */
+/**
+ * Returns a `fetch` that trusts the hospital's CA, which Node's built-in `fetch` does not. It always uses TLS, because
+ * node:https rejects other protocols.
+ */
 function fetchTrusting(ca: string | undefined): CustomFetch {
   return (url, { method, headers, body, signal }) =>
     new Promise((resolve, reject) => {
@@ -45,7 +48,7 @@ function fetchTrusting(ca: string | undefined): CustomFetch {
         response.on('data', (chunk: Buffer) => {
           chunks.push(chunk);
           bytes += chunk.length;
-          if (bytes > ANSWER_BYTES_MAX) response.destroy(new Error('the answer is too long'));
+          if (bytes > RESPONSE_BYTES_MAX) response.destroy(new Error('the answer is too long'));
         });
         response.on('end', () => {
           const { statusCode = 500, headers: given } = response;
@@ -65,8 +68,8 @@ const textsOf = (value: unknown): readonly string[] =>
   [value].flat().filter((one): one is string => typeof one === 'string');
 
 /**
- * Of what the browser has brought: cancelled, forged, used before, too late. Whatever else fails is between the panel and
- * the provider.
+ * Error codes that mean the browser's callback was cancelled, forged, replayed or expired. Any other error is a problem
+ * between the panel and the provider.
  */
 const REFUSALS: ReadonlySet<unknown> = new Set([
   'OAUTH_AUTHORIZATION_RESPONSE_ERROR',
@@ -87,7 +90,7 @@ export interface OidcSignInOptions {
   readonly log: Log;
 }
 
-export class OidcSignIn implements HouseSignInPort {
+export class OidcSignIn implements SsoPort {
   readonly #options: OidcSignInOptions;
   #known: { readonly provider: Configuration; readonly atMs: number } | undefined;
 
@@ -109,7 +112,7 @@ export class OidcSignIn implements HouseSignInPort {
     return { url: url.href, pending };
   }
 
-  async finish(url: string, pending: SignInPending): Promise<HousePerson> {
+  async finish(url: string, pending: SignInPending): Promise<ExternalUser> {
     const provider = await this.#getProvider();
     let claims: Claims;
     try {
@@ -119,22 +122,22 @@ export class OidcSignIn implements HouseSignInPort {
         pkceCodeVerifier: pending.verifier,
         idTokenExpected: true,
       });
-      const proven: Claims = tokens.claims() ?? {};
-      const told =
+      const idTokenClaims: Claims = tokens.claims() ?? {};
+      const userInfo =
         provider.serverMetadata().userinfo_endpoint === undefined
           ? {}
-          : await fetchUserInfo(provider, tokens.access_token, textOf(proven['sub']));
-      claims = { ...told, ...proven };
+          : await fetchUserInfo(provider, tokens.access_token, textOf(idTokenClaims['sub']));
+      claims = { ...userInfo, ...idTokenClaims };
     } catch (error) {
-      // Its keys may be new; whoever tries again has them.
+      // The provider may have rotated its keys, so repeat discovery on the next attempt.
       this.#known = undefined;
-      if (!isRefusal(error)) throw this.#away(error);
+      if (!isRefusal(error)) throw this.#unavailable(error);
       throw this.#refuse(describeErrorChain(error));
     }
     return this.#personOf(claims);
   }
 
-  #personOf(claims: Claims): HousePerson {
+  #personOf(claims: Claims): ExternalUser {
     const { nameClaim, groupsClaim } = this.#options.settings;
     const [subject, name] = [textOf(claims['sub']), textOf(claims[nameClaim]).toLowerCase()];
     if (subject === '' || name === '') throw this.#refuse(`there is no claim "${nameClaim}"`);
@@ -150,7 +153,7 @@ export class OidcSignIn implements HouseSignInPort {
 
   async #getProvider(): Promise<Configuration> {
     const nowMs = this.#options.clock.monotonicMs();
-    if (this.#known !== undefined && nowMs - this.#known.atMs < DESCRIPTION_MS) return this.#known.provider;
+    if (this.#known !== undefined && nowMs - this.#known.atMs < DISCOVERY_TTL_MS) return this.#known.provider;
     const { issuer, caFile, clientId, clientSecretFile } = this.#options.settings;
     try {
       const [ca, secret] = await Promise.all([
@@ -159,12 +162,12 @@ export class OidcSignIn implements HouseSignInPort {
       ]);
       const provider = await discovery(new URL(issuer), clientId, secret.trim(), undefined, {
         [customFetch]: fetchTrusting(ca),
-        timeout: ANSWER_SECONDS_MAX,
+        timeout: RESPONSE_TIMEOUT_SECONDS,
       });
       this.#known = { provider, atMs: nowMs };
       return provider;
     } catch (error) {
-      throw this.#away(error);
+      throw this.#unavailable(error);
     }
   }
 
@@ -173,7 +176,7 @@ export class OidcSignIn implements HouseSignInPort {
     return panelErrors.PANEL_SIGN_IN_REFUSED();
   }
 
-  #away(error: unknown): Error {
+  #unavailable(error: unknown): Error {
     const { log, settings } = this.#options;
     log.warn({ err: error, issuer: settings.issuer }, 'the sign-in page of the house cannot be used');
     return panelErrors.PANEL_DIRECTORY_AWAY();

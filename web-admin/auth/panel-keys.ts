@@ -1,15 +1,17 @@
-/** The keys of this node's panel, its journal, and what it knows of people: made at the first start, read at every other. */
+/**
+ * The panel's token signing key, which is generated on first start and loaded afterwards, and a cache of public keys.
+ */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Clock } from '../../cluster/base/clock.js';
 
 export interface PanelKeys {
   readonly privateKey: KeyObject;
-  /** SPKI, PEM. */
+  /** SPKI in PEM format. */
   readonly publicKey: string;
 }
 
-/** What sessions of this node are signed with; it never leaves the node. */
+/** Loads or generates the key that signs this node's tokens. The private key never leaves the node. */
 export async function openPanelKeys(path: string): Promise<PanelKeys> {
   const pem = await readFile(path, 'utf8').catch(() => undefined);
   const privateKey = pem === undefined ? generateKeyPairSync('ed25519').privateKey : createPrivateKey(pem);
@@ -19,30 +21,40 @@ export async function openPanelKeys(path: string): Promise<PanelKeys> {
   return { privateKey, publicKey };
 }
 
-const AGAIN_MS = 2000;
+const RETRY_MS = 2000;
 
-/** Until it has succeeded: the other panels know this one by what it puts into the store. */
-export async function untilDone(work: () => Promise<void>, clock: Clock, signal: AbortSignal): Promise<void> {
+/**
+ * Retries `work` until it succeeds or `signal` is aborted. Used to publish this panel's keys, which the other panels
+ * need, in the store.
+ */
+export async function retryUntilDone(
+  work: () => Promise<void>,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<void> {
   while (!signal.aborted) {
     try {
       await work();
       return;
     } catch {
-      await clock.sleep(AGAIN_MS, signal).catch(() => undefined);
+      await clock.sleep(RETRY_MS, signal).catch(() => undefined);
     }
   }
 }
 
 const KEYS_MAX = 100;
 
-/** Public keys by their PEM. Reading one costs more than all else of a request, and a site has a handful. */
+/** Caches public keys by their PEM. Parsing one costs more than the rest of a request, and a site has only a few. */
 export class PublicKeys {
   readonly #known = new Map<string, KeyObject>();
 
-  /** @throws the system's error for what is no key */
+  /**
+   * Returns the parsed key.
+   * @throws Node's crypto error if `pem` is not a valid key.
+   */
   read(pem: string): KeyObject {
     const known = this.#known.get(pem) ?? createPublicKey(pem);
-    // Nodes that were replaced leave theirs behind.
+    // Bound the cache, because the keys of replaced nodes would accumulate.
     if (this.#known.size >= KEYS_MAX) this.#known.clear();
     this.#known.set(pem, known);
     return known;

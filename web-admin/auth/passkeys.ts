@@ -1,4 +1,4 @@
-/** Passkeys (WebAuthn) as the second factor. The only file of the server that knows the package @simplewebauthn/server. */
+/** Passkeys (WebAuthn) for 2FA. This is the only server file that imports @simplewebauthn/server. */
 import {
   generateAuthenticationOptions,
   generateRegistrationOptions,
@@ -7,22 +7,33 @@ import {
 } from '@simplewebauthn/server';
 import type { AccountRecord, PasskeyRecord } from '../../cluster/store/identity/identity-port.js';
 
-/** Where the browser is: passkeys belong to one host name and do not work on an IP address (continuity rule 26). */
-export interface Place {
+/**
+ * The host and origin that the browser uses. Passkeys are bound to one host name and do not work with an IP address
+ * (continuity rule 26).
+ */
+export interface RelyingParty {
   readonly host: string;
   readonly origin: string;
 }
 
 export interface PasskeysPort {
-  registrationOptions(account: AccountRecord, place: Place): Promise<{ readonly challenge: string }>;
-  loginOptions(account: AccountRecord, place: Place): Promise<{ readonly challenge: string }>;
-  /** Undefined: refused. */
+  registrationOptions(
+    account: AccountRecord,
+    relyingParty: RelyingParty,
+  ): Promise<{ readonly challenge: string }>;
+  loginOptions(account: AccountRecord, relyingParty: RelyingParty): Promise<{ readonly challenge: string }>;
+  /** Verifies a registration response. Returns undefined if it is invalid. */
   findRegistered(
     response: unknown,
     challenge: string,
-    place: Place,
+    relyingParty: RelyingParty,
   ): Promise<Pick<PasskeyRecord, 'id' | 'publicKey' | 'counter'> | undefined>;
-  isLogin(account: AccountRecord, response: unknown, challenge: string, place: Place): Promise<boolean>;
+  isLogin(
+    account: AccountRecord,
+    response: unknown,
+    challenge: string,
+    relyingParty: RelyingParty,
+  ): Promise<boolean>;
 }
 
 type RegistrationResponse = Parameters<typeof verifyRegistrationResponse>[0]['response'];
@@ -64,7 +75,7 @@ export const webAuthnPasskeys: PasskeysPort = {
       const { id, publicKey, counter } = registrationInfo.credential;
       return { id, publicKey: Buffer.from(publicKey).toString('base64url'), counter };
     } catch {
-      // The package throws for each thing that does not fit; none of them is our fault.
+      // The library throws on every kind of invalid response; none of them is a server fault.
       return undefined;
     }
   },
@@ -79,7 +90,8 @@ export const webAuthnPasskeys: PasskeysPort = {
         expectedChallenge: challenge,
         expectedOrigin: origin,
         expectedRPID: host,
-        // The counter would have to be written by every login, which needs a quorum; it is told apart by nothing but clones.
+        // The signature counter is not checked. It only detects cloned authenticators, and saving it would make every
+        // login need a quorum.
         credential: { id: passkey.id, publicKey: bytesOf(passkey.publicKey), counter: 0 },
         requireUserVerification: true,
       });

@@ -1,13 +1,14 @@
 /**
- * Whether a password is one that is guessed early: known from leaks, a pattern of the keyboard, the name of its owner (ASVS
- * 5.0, 6.2.4 and 6.2.11). The only file that knows @zxcvbn-ts. Its lists are part of it: nobody outside is asked.
+ * Detects easily guessed passwords: leaked passwords, keyboard patterns and the owner's name (ASVS 5.0, 6.2.4 and
+ * 6.2.11). This is the only file that imports @zxcvbn-ts. Its word lists are bundled, so no external service is
+ * contacted.
  */
 import type { ZxcvbnFactory } from '@zxcvbn-ts/core';
 
-/** What a patient stranger tries in years at the pace that the locks leave him. */
+/** An attacker needs years for this many guesses at the rate that lockouts allow. */
 const GUESSES_MIN = 1e8;
 
-/** A seventh of a second and some megabytes, for what few people do: loaded when the first one does. */
+/** Loads the estimator on first use. It is rarely needed and costs a seventh of a second and several megabytes. */
 async function loadEstimator(): Promise<ZxcvbnFactory> {
   const [{ ZxcvbnFactory }, { dictionary, adjacencyGraphs }] = await Promise.all([
     import('@zxcvbn-ts/core'),
@@ -19,7 +20,10 @@ async function loadEstimator(): Promise<ZxcvbnFactory> {
 export class PasswordStrength {
   #estimator: Promise<ZxcvbnFactory> | undefined;
 
-  /** @param known words that others connect with its owner and the panel */
+  /**
+   * Returns true if the password is too easy to guess.
+   * @param known Words associated with the user or the panel.
+   */
   async isGuessable(password: string, known: readonly string[]): Promise<boolean> {
     this.#estimator ??= loadEstimator();
     return (await this.#estimator).check(password, [...known]).guesses < GUESSES_MIN;

@@ -1,12 +1,12 @@
-/** Passwords by argon2id. The only file that knows the package @node-rs/argon2. */
+/** Password hashing with argon2id. This is the only file that imports @node-rs/argon2. */
 import { hash, verify } from '@node-rs/argon2';
 
-/** Argon2id is the package's default. RFC 9106 section 4, second recommendation: 64 MiB, 3 passes. */
+/** The second recommended option of RFC 9106 section 4: 64 MiB, 3 passes. Argon2id is the library's default. */
 const COST = { memoryCost: 65_536, timeCost: 3, parallelism: 4 };
-const AT_ONCE_MAX = 2;
+const CONCURRENT_HASHES_MAX = 2;
 
-/** A person and an account that is not there take the same time. Of no password. */
-const NOBODY =
+/** A dummy hash that matches no password. Verifying against it makes an unknown account take as long as a real one. */
+const DUMMY_HASH =
   '$argon2id$v=19$m=65536,t=3,p=4$cY5UKQF6C7fgjeulf1ruRw$y25ncNRDD+HOf9dpn88cVHWA6AN/wVgXxa7tMoxkS0c';
 
 export const PASSWORD_LENGTH_MIN = 12;
@@ -14,9 +14,9 @@ export const PASSWORD_LENGTH_MIN = 12;
 let running = 0;
 const waiting: (() => void)[] = [];
 
-/** Each takes 64 MiB: a crowd at the door waits in line. */
-async function inTurn<T>(work: () => Promise<T>): Promise<T> {
-  if (running >= AT_ONCE_MAX)
+/** Limits the number of concurrent hashes, because each needs 64 MiB. Further requests are queued. */
+async function withConcurrencyLimit<T>(work: () => Promise<T>): Promise<T> {
+  if (running >= CONCURRENT_HASHES_MAX)
     await new Promise<void>((resolve) => {
       waiting.push(resolve);
     });
@@ -31,14 +31,17 @@ async function inTurn<T>(work: () => Promise<T>): Promise<T> {
 
 export interface PasswordsPort {
   hash(password: string): Promise<string>;
-  /** @param stored undefined: there is no such account; it takes as long */
+  /**
+   * Verifies a password against its hash.
+   * @param stored Undefined if the account does not exist; verification then fails but takes equally long.
+   */
   verify(stored: string | undefined, password: string): Promise<boolean>;
 }
 
 export const argon2Passwords: PasswordsPort = {
-  hash: (password) => inTurn(() => hash(password, COST)),
+  hash: (password) => withConcurrencyLimit(() => hash(password, COST)),
   verify: async (stored, password) => {
-    const isRight = await inTurn(() => verify(stored ?? NOBODY, password));
+    const isRight = await withConcurrencyLimit(() => verify(stored ?? DUMMY_HASH, password));
     return stored !== undefined && isRight;
   },
 };

@@ -1,6 +1,7 @@
 /**
- * Somebody has lost his second factor or his password, and there is no other security administrator who could help him: root of
- * a node does it, who can read everything anyway. He gets both anew at his next login.
+ * Account recovery for a user who has lost the password or 2FA device when no other security administrator can help. It
+ * is run by root on a node, which can already read everything. The user sets a new password and enrols in 2FA at the
+ * next login.
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import type {
@@ -13,20 +14,21 @@ import { describeChange } from './account-changes.js';
 import type { PasswordsPort } from './passwords.js';
 
 export interface ResetAccountOptions {
-  readonly store: Pick<IdentityPort, 'readCopy' | 'replace'>;
+  readonly store: Pick<IdentityPort, 'readSnapshot' | 'replace'>;
   readonly journal: Pick<IdentityJournalPort, 'audit' | 'revoke'>;
   readonly passwords: Pick<PasswordsPort, 'hash'>;
   readonly nextId: () => string;
-  /** Of this machine. */
+  /** ID of the local node. */
   readonly node: string;
   readonly clock: Clock;
 }
 
-/** As the audit names him. */
+/** The actor recorded in the audit log. */
 const ACTOR = 'root';
 
 /**
- * @param password for the next login alone; who logs in at the hospital's directory keeps his own there
+ * Clears an account's 2FA, sets a temporary password and revokes its sessions.
+ * @param password Must be changed at the next login. It is ignored for directory accounts, which keep their password.
  * @throws PANEL_NOT_FOUND, PANEL_CHANGED_MEANWHILE, STORE_...
  */
 export async function resetAccount(
@@ -35,7 +37,7 @@ export async function resetAccount(
   { store, journal, passwords, nextId, node, clock }: ResetAccountOptions,
 ): Promise<AccountRecord> {
   const wallMs = Math.floor(clock.wallMs());
-  const { accounts } = await store.readCopy({ revokedWallMs: wallMs, requestedWallMs: wallMs });
+  const { accounts } = await store.readSnapshot({ revokedWallMs: wallMs, requestedWallMs: wallMs });
   const before = accounts.find((account) => account.name === name.toLowerCase());
   if (before === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: name });
   const kept: Omit<AccountRecord, 'totpKey'> & { totpKey?: string } = { ...before };

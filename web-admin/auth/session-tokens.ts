@@ -1,13 +1,13 @@
 /**
- * Sessions as signed tokens: any node verifies what any other has issued with nothing but that node's public key, so
- * people stay logged in when a node or the quorum goes. The only file that knows the package jose.
+ * Sessions are signed tokens. Any node can verify another node's token with only that node's public key, so users stay
+ * logged in when a node or the quorum is lost. This is the only file that imports jose.
  *
- * | audience | |
- * |---|---|
- * | second | the password was right; the second factor, or its enrolment, is still to come. 5 minutes |
- * | step | what a person has begun and the next request ends; it counts for the login or session that it was begun in. 5 minutes |
- * | session | logged in. Ends IDLE_MS after the last renewal, and, but for a wall board, ABSOLUTE_MS after the login |
- * | peer | the panel of one node asks that of another. 30 s |
+ *   | audience | meaning | lifetime |
+ *   |---|---|---|
+ *   | second | password verified; 2FA or its enrolment is pending | 5 minutes |
+ *   | step | state of a two-request flow, bound to the login or session that started it | 5 minutes |
+ *   | session | logged in | `IDLE_MS` after the last renewal; at most `ABSOLUTE_MS` after login, except for wall boards |
+ *   | peer | request from one node's panel to another's | 30 s |
  */
 import type { KeyObject } from 'node:crypto';
 import { jwtVerify, SignJWT } from 'jose';
@@ -15,13 +15,16 @@ import type { Clock } from '../../cluster/base/clock.js';
 
 export const IDLE_MS = 30 * 60_000;
 export const ABSOLUTE_MS = 12 * 3_600_000;
-/** A token that is younger is not renewed. */
+/** Tokens younger than this are not renewed. */
 export const RENEW_AFTER_MS = 60_000;
 const STEP_MS = 5 * 60_000;
 const PEER_MS = 30_000;
-/** Clocks of nodes are kept by NTP; a node may be this much ahead. */
+/** Tolerated clock skew between nodes, which are synchronised by NTP. */
 const SKEW_SECONDS = 10;
-/** A page asks many things at once: its token is verified once. A node whose key is taken back is believed as long. */
+/**
+ * How long a verified token is cached, because a page sends many requests at once. A node's withdrawn key is still
+ * trusted for this long.
+ */
 const VERIFIED_MS = 5000;
 const VERIFIED_MAX = 1000;
 
@@ -32,25 +35,28 @@ export interface SessionClaims {
   readonly sessionId: string;
   readonly issuedWallMs: number;
   readonly startedWallMs: number;
-  /** Revocations are compared with it. A renewal carries it on: at a node that has not heard of one, it would outlive it. */
+  /**
+   * Revocations are compared with this time. Renewals keep it, because otherwise a renewal on a node that has not seen
+   * a revocation would escape it.
+   */
   readonly validSinceWallMs: number;
   readonly expiresWallMs: number;
-  /** Of the account, when the token was issued: another node may not have it yet. */
+  /** The account's revision when the token was issued. Another node may not have that revision yet. */
   readonly revision: number;
 }
 
-/** The next request may come to another node: what it has to know goes to the browser and comes back. */
+/** State of a two-request flow. It travels through the browser because the second request may reach another node. */
 export interface Step {
-  /** Of a passkey. */
+  /** The WebAuthn challenge. */
   readonly challenge?: string;
-  /** Of an authenticator that has not given its first code. */
+  /** The TOTP secret being enrolled, before its first code has been verified. */
   readonly totpKey?: string;
 }
 
 export interface TokenKeys {
   readonly nodeId: string;
   readonly privateKey: KeyObject;
-  /** Undefined: no such node is known. */
+  /** Returns a node's public key, or undefined for an unknown node. */
   publicKeyOf(nodeId: string): KeyObject | undefined;
 }
 
@@ -60,10 +66,10 @@ interface Subject {
   readonly accountId: string;
   readonly sessionId: string;
   readonly startedWallMs: number;
-  /** Absent: since it was started. */
+  /** Defaults to `startedWallMs`. */
   readonly validSinceWallMs?: number;
   readonly revision: number;
-  /** Only when nobody renews it any more. */
+  /** If true, the session has no absolute lifetime and ends only when it is no longer renewed. */
   readonly endsWhenIdleOnly?: boolean;
 }
 
@@ -84,7 +90,8 @@ export class SessionTokens {
     return this.#sign(audience, endMs, {
       sub: subject.accountId,
       sid: subject.sessionId,
-      // Milliseconds: a session that begins in the second of a revocation must not be taken for an older one.
+      // These claims are in milliseconds, so that a session started in the same second as a revocation is not mistaken
+      // for an older one.
       ims: nowMs,
       sms: subject.startedWallMs,
       vms: subject.validSinceWallMs ?? subject.startedWallMs,
@@ -96,7 +103,10 @@ export class SessionTokens {
     return this.#sign('step', this.#clock.wallMs() + STEP_MS, { ...step, sub: sessionId });
   }
 
-  /** Empty for whatever was not begun in this very login or session. */
+  /**
+   * Returns the state in a step token, or an empty object if the token is invalid or belongs to another login or
+   * session.
+   */
   async findStep(sessionId: string, token: string): Promise<Step> {
     const { sub, challenge, totpKey } = (await this.#verify('step', token)) ?? {};
     if (sub !== sessionId) return {};
@@ -110,13 +120,13 @@ export class SessionTokens {
     return this.#sign('peer', this.#clock.wallMs() + PEER_MS, { sub: this.#keys.nodeId });
   }
 
-  /** Undefined for whatever is not a valid token of this audience. */
+  /** Verifies a token and returns its claims, or undefined if it is not valid for this audience. */
   async find(audience: 'second' | 'session', token: string): Promise<SessionClaims | undefined> {
     const payload = await this.#verify(audience, token);
-    // Those of the release before this one have no revision.
+    // Tokens from the previous release have no revision.
     const { sub, sid, ims, sms, exp, rev = 0 } = payload ?? {};
-    // Nor do they say since when they are valid: the login counts, which is never too late. Whoever has ended his other
-    // sessions, or chosen a password, since then logs in once more.
+    // They have no valid-since time either, so use the login time, which errs on the safe side. A user who has since
+    // revoked other sessions or changed the password must log in again.
     const vms = payload?.['vms'] ?? sms;
     if (typeof sub !== 'string' || typeof sid !== 'string' || typeof exp !== 'number') return undefined;
     if (typeof ims !== 'number' || typeof sms !== 'number' || typeof rev !== 'number') return undefined;
@@ -132,7 +142,10 @@ export class SessionTokens {
     };
   }
 
-  /** @returns the node that asks */
+  /**
+   * Verifies a peer token.
+   * @returns The ID of the requesting node, or undefined if the token is invalid.
+   */
   async findPeer(token: string): Promise<string | undefined> {
     const payload = await this.#verify('peer', token);
     return payload !== undefined && payload['sub'] === payload['iss'] ? String(payload['sub']) : undefined;
@@ -148,7 +161,7 @@ export class SessionTokens {
       .sign(privateKey);
   }
 
-  /** What was verified a moment ago counts, as long as it is not over. */
+  /** Verifies a token, reusing a recent result unless the token has expired. */
   async #verify(audience: Audience, token: string): Promise<Claims | undefined> {
     const key = `${audience} ${token}`;
     const known = this.#verified.get(key);
@@ -175,7 +188,7 @@ export class SessionTokens {
       });
       return payload.iss === protectedHeader.kid ? payload : undefined;
     } catch {
-      // Forged, over, or of a node that is not known: for whoever asks it is all the same.
+      // Forged tokens, expired tokens and unknown issuers are all treated alike.
       return undefined;
     }
   }

@@ -1,16 +1,19 @@
-/** One-time passwords by time: RFC 6238 over RFC 4226, SHA-1, 6 digits, 30 s, which is what every authenticator knows. Pure. */
+/**
+ * Time-based one-time passwords (RFC 6238, built on RFC 4226) with SHA-1, 6 digits and 30 s steps, which every
+ * authenticator supports. Pure.
+ */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 const STEP_SECONDS = 30;
 const DIGITS = 6;
-/** One step of a clock that is late, one of one that is early (RFC 6238 section 5.2). */
+/** Accepts one time step of clock drift in either direction (RFC 6238 section 5.2). */
 const DRIFT_STEPS = 1;
 /** 160 bits (RFC 4226 section 4, R6). */
 export const TOTP_KEY_BYTES = 20;
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** RFC 4648 section 6, without padding. */
+/** Encodes base32 without padding (RFC 4648 section 6). */
 export function encodeBase32(bytes: Uint8Array): string {
   const bits = [...bytes].map((byte) => byte.toString(2).padStart(8, '0')).join('');
   return (bits.match(/.{1,5}/g) ?? [])
@@ -18,7 +21,10 @@ export function encodeBase32(bytes: Uint8Array): string {
     .join('');
 }
 
-/** @throws RangeError for another character */
+/**
+ * Decodes unpadded base32 in either letter case.
+ * @throws RangeError for a character outside the alphabet.
+ */
 export function decodeBase32(text: string): Uint8Array {
   const bits = Array.from(text.toUpperCase(), (character) => {
     const value = BASE32.indexOf(character);
@@ -32,7 +38,7 @@ export function totpStepOf(wallMs: number): number {
   return Math.floor(wallMs / 1000 / STEP_SECONDS);
 }
 
-/** RFC 4226 section 5.3. */
+/** Computes the code for a time step (RFC 4226 section 5.3). */
 export function totpCode(key: Uint8Array, step: number, digits = DIGITS): string {
   const counter = Buffer.alloc(8);
   counter.writeBigUInt64BE(BigInt(step));
@@ -46,7 +52,10 @@ function isSame(a: string, b: string): boolean {
   return a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b));
 }
 
-/** @returns the step that the code is of, for whoever must refuse it a second time; undefined: it is wrong */
+/**
+ * Verifies a code.
+ * @returns Its time step, which the caller uses to reject a replay, or undefined if the code is wrong.
+ */
 export function findTotpStep(keyText: string, code: string, wallMs: number): number | undefined {
   const key = decodeBase32(keyText);
   const now = totpStepOf(wallMs);
@@ -55,7 +64,7 @@ export function findTotpStep(keyText: string, code: string, wallMs: number): num
   return undefined;
 }
 
-/** What a QR code for an authenticator says. */
+/** Returns the otpauth URI for an authenticator's QR code. */
 export function totpUri(keyText: string, account: string, issuer: string): string {
   const label = `${encodeURIComponent(issuer)}:${encodeURIComponent(account)}`;
   const query = new URLSearchParams({

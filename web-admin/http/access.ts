@@ -1,4 +1,4 @@
-/** Who may ask what: decided before anything of a request is read but its head. */
+/** Authentication and authorisation. Access is decided from the request headers, before the body is read. */
 import type {} from '@fastify/cookie';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Access } from './endpoint.js';
@@ -6,7 +6,7 @@ import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
 
-/** Only over TLS, only for this very host, for all paths (RFC 6265bis section 4.1.3.2). */
+/** The `__Host-` prefix restricts a cookie to TLS and this exact host, for all paths (RFC 6265bis section 4.1.3.2). */
 const COOKIES = {
   session: '__Host-wardline',
   second: '__Host-wardline-second',
@@ -15,7 +15,10 @@ const COOKIES = {
 } as const;
 const COOKIE = { path: '/', secure: true, httpOnly: true, sameSite: 'strict' } as const;
 
-/** @param maxAge seconds; undefined: until the browser is closed */
+/**
+ * Sets one of the panel's cookies.
+ * @param maxAge Lifetime in seconds; without it the cookie ends when the browser closes.
+ */
 export function setCookie(
   reply: FastifyReply,
   kind: keyof typeof COOKIES,
@@ -33,14 +36,15 @@ export function findCookie(request: FastifyRequest, kind: keyof typeof COOKIES):
   return request.cookies[COOKIES[kind]] ?? '';
 }
 
-const CHANGES_NOTHING = new Set(['GET', 'HEAD', 'OPTIONS']);
+const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /**
- * No other site can make a browser send such a request: it takes a header of our own, which takes a permission (CORS)
- * that nobody is given; besides, browsers say where a request comes from. Pure.
+ * Returns true if a mutating request may be cross-site (CSRF). Such requests must carry the `x-wardline` header, which
+ * another site cannot add without a CORS permission that the panel never grants. `Origin` and `Sec-Fetch-Site` are
+ * checked as well. Pure.
  */
-export function isForeign(method: string, headers: Readonly<Record<string, unknown>>): boolean {
-  if (CHANGES_NOTHING.has(method)) return false;
+export function isCrossSite(method: string, headers: Readonly<Record<string, unknown>>): boolean {
+  if (SAFE_METHODS.has(method)) return false;
   const { host, origin } = headers;
   const site = headers['sec-fetch-site'];
   if (typeof site === 'string' && site !== 'same-origin' && site !== 'none') return true;
@@ -48,7 +52,7 @@ export function isForeign(method: string, headers: Readonly<Record<string, unkno
   return headers['x-wardline'] !== '1';
 }
 
-/** How whoever asks says who he is. */
+/** The authentication schemes, as listed in the OpenAPI description. */
 export const SECURITY_SCHEMES = {
   session: {
     type: 'apiKey',
@@ -61,20 +65,20 @@ export const SECURITY_SCHEMES = {
   peer: { type: 'http', scheme: 'bearer', description: 'Signed by the panel of another node.' },
 } as const;
 
-/** Each of them is enough. Pure. */
+/** Returns the OpenAPI security requirements of an access rule. Any one of them is sufficient. Pure. */
 export function securityOf(access: Access): readonly Partial<Record<keyof typeof SECURITY_SCHEMES, []>>[] {
   if (access === 'public') return [];
   if (access === 'second' || access === 'peer') return [{ [access]: [] }];
-  const isForPrograms = typeof access !== 'string' && access.includes('integration');
-  return isForPrograms ? [{ session: [] }, { key: [] }] : [{ session: [] }];
+  const acceptsApiKey = typeof access !== 'string' && access.includes('integration');
+  return acceptsApiKey ? [{ session: [] }, { key: [] }] : [{ session: [] }];
 }
 
-/** What people do with an account of their own, whatever their roles are. */
+/** Returns true for routes that manage the user's own account and so require no particular role. */
 function isPersonal(access: Access): boolean {
   return access === 'anyone' || access === 'owner';
 }
 
-/** Pure. */
+/** Returns true if a logged-in account with these roles satisfies the access rule. Pure. */
 export function isAllowed(access: Access, roles: readonly string[]): boolean {
   return isPersonal(access) || (typeof access !== 'string' && access.some((role) => roles.includes(role)));
 }
@@ -88,15 +92,15 @@ function bearerOf({ headers }: FastifyRequest): string | undefined {
   return /^Bearer (\S+)$/.exec(headers.authorization ?? '')?.[1];
 }
 
-async function findWhoAsks(
+async function authenticate(
   access: Access,
   request: FastifyRequest,
   { identity }: AccessOptions,
 ): Promise<Session | undefined> {
-  if (access === 'second') return identity.findSecond(findCookie(request, 'second'));
+  if (access === 'second') return identity.findPendingLogin(findCookie(request, 'second'));
   const key = bearerOf(request);
-  // Password, passkeys, logging out: nothing for a program.
-  if (key !== undefined && !isPersonal(access)) return identity.findProgram(key);
+  // API keys are not accepted on personal routes such as password, passkeys and logout.
+  if (key !== undefined && !isPersonal(access)) return identity.findApiClient(key);
   return identity.findSession(findCookie(request, 'session'));
 }
 
@@ -105,23 +109,26 @@ async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Pro
   return token === undefined ? undefined : tokens.findPeer(token);
 }
 
-/** @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_GIVEN, PANEL_NOT_ALLOWED */
-async function admit(request: FastifyRequest, options: AccessOptions): Promise<void> {
+/**
+ * Enforces the route's access rule and sets `request.session` or `request.peer`.
+ * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_GIVEN, PANEL_NOT_ALLOWED
+ */
+async function authorize(request: FastifyRequest, options: AccessOptions): Promise<void> {
   const { access } = request.routeOptions.config;
-  // The page itself, its files, and what is not there. Nothing of the interface is without a rule.
+  // Pages, static files and unknown paths need no rule. An API route without a rule is rejected.
   if (access === undefined && request.routeOptions.url?.startsWith('/api/') !== true) return;
   if (access === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
-  if (isForeign(request.method, request.headers)) throw panelErrors.PANEL_FOREIGN_REQUEST();
+  if (isCrossSite(request.method, request.headers)) throw panelErrors.PANEL_FOREIGN_REQUEST();
   if (access === 'public') return;
   if (access === 'peer') {
     request.peer = await findPeer(request, options);
     if (request.peer === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
     return;
   }
-  request.session = await findWhoAsks(access, request, options);
+  request.session = await authenticate(access, request, options);
   if (request.session === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
   if (access === 'second') return;
-  // Whoever has a key has not used the password.
+  // An assigned password need not be changed when the request uses an API key.
   const isByPassword = bearerOf(request) === undefined;
   if (access !== 'anyone' && isByPassword && request.session.account.isPasswordGiven === true)
     throw panelErrors.PANEL_PASSWORD_GIVEN();
@@ -135,5 +142,5 @@ async function admit(request: FastifyRequest, options: AccessOptions): Promise<v
 export function guardRoutes(server: FastifyInstance, options: AccessOptions): void {
   server.decorateRequest('session', undefined);
   server.decorateRequest('peer', undefined);
-  server.addHook('onRequest', (request) => admit(request, options));
+  server.addHook('onRequest', (request) => authorize(request, options));
 }

@@ -1,14 +1,14 @@
-/** The panel asks itself from outside, so that one that has stopped answering is restarted. */
+/** The panel checks its own HTTPS port, so that it is restarted if it stops responding. */
 import { get } from 'node:https';
 
-const ALIVE_MS_MAX = 1000;
+const HEALTH_TIMEOUT_MS = 1000;
 
-/** Never rejects. */
+/** Returns true if `/healthz` on the local port responds with 200 in time. Never rejects. */
 export function answersHealthz(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    // Whoever answers on this machine's own port: a certificate that browsers do not take is no reason for a restart.
+    // Skip certificate validation on the loopback port: an untrusted certificate is no reason for a restart.
     const options = { host: '127.0.0.1', port, path: '/healthz', rejectUnauthorized: false };
-    const request = get({ ...options, timeout: ALIVE_MS_MAX }, (response) => {
+    const request = get({ ...options, timeout: HEALTH_TIMEOUT_MS }, (response) => {
       response.resume();
       resolve(response.statusCode === 200);
     });

@@ -1,4 +1,7 @@
-/** The interface for those who write programs against it: made of the contract, so it says what the server does. Pure. */
+/**
+ * Renders the API reference page for integrators. It is generated from the contract, so it always matches the server.
+ * Pure.
+ */
 import { CONTRACT } from './contract.js';
 import type { Endpoint } from './endpoint.js';
 import { escapeHtml } from './status-page.js';
@@ -29,13 +32,16 @@ function kindOf({ type = '', const: only, enum: words, anyOf }: Schema): string 
   return words?.join(' | ') ?? String(only ?? type);
 }
 
-/** It may have one of several shapes, or be a list. */
+/** Flattens unions and arrays into the schemas that they contain. */
 function shapesOf(schema: Schema): readonly Schema[] {
   const { anyOf, items } = schema;
   return anyOf?.flatMap(shapesOf) ?? (items === undefined ? [schema] : shapesOf(items));
 }
 
-/** Path, query, body and answer in one table; what several shapes have in common is told once. */
+/**
+ * Returns the table rows for one part of a route: path, query, body or response. Fields shared by union variants are
+ * listed once.
+ */
 function rowsOf(part: string, schema: Schema = {}): readonly string[] {
   const rows = shapesOf(schema).flatMap(({ properties = {}, required = [] }) =>
     Object.entries(properties).map(([name, field]) => {
@@ -60,7 +66,10 @@ function describeRoute(key: string, endpoint: Endpoint): string {
   ].join('');
 }
 
-/** @param nonce the one that the answer's Content-Security-Policy names */
+/**
+ * Renders the API reference as HTML.
+ * @param nonce The nonce in the response's Content-Security-Policy.
+ */
 export function renderApiPage(nonce: string): string {
   const routes = Object.entries(CONTRACT).map(([key, endpoint]) => describeRoute(key, endpoint));
   return `<!doctype html>

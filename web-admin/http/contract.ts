@@ -1,4 +1,4 @@
-/** All routes of the panel. A route that is not here does not exist. */
+/** The contract of all panel API routes. The server registers no API route that is not listed here. */
 import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
@@ -22,7 +22,7 @@ export const CONTRACT = {
 
 export type Contract = typeof CONTRACT;
 export type ContractKey = keyof Contract;
-export type Answer<K extends ContractKey> = PartOf<Contract[K], 'response'>;
+export type ApiResponse<K extends ContractKey> = PartOf<Contract[K], 'response'>;
 export type Params<K extends ContractKey> = PartOf<Contract[K], 'params'>;
 export type Query<K extends ContractKey> = PartOf<Contract[K], 'query'>;
 export type Body<K extends ContractKey> = PartOf<Contract[K], 'body'>;

@@ -1,10 +1,18 @@
-/** What a route of the panel is, as data: the server, the OpenAPI document, the table of roles and the pages' client are made of it. */
+/**
+ * Describes panel routes as data. The server's routes, the OpenAPI description, the role table and the pages' API
+ * client are derived from it.
+ */
 import Type, { type Static, type TSchema } from 'typebox';
 import type { Role } from '../../firmware-config/schema/roles.js';
 
 /**
- * public: nobody has to be logged in. second: whose password was right, and nothing more yet. anyone: logged in. owner:
- * logged in, and nobody else has chosen the password. peer: the panel of another node. Otherwise: who has one of these roles.
+ * The access rule of a route:
+ * - `public`: no authentication.
+ * - `second`: the password was verified and 2FA is pending.
+ * - `anyone`: any logged-in user.
+ * - `owner`: a logged-in user who has replaced any password assigned by an administrator.
+ * - `peer`: the panel of another node.
+ * - A list of roles: a user with at least one of them.
  */
 export type Access = 'public' | 'second' | 'anyone' | 'owner' | 'peer' | readonly Role[];
 
@@ -16,19 +24,19 @@ export interface Endpoint {
   readonly body?: TSchema;
   readonly response: TSchema;
   /**
-   * Another process says what is in the answer, maybe one of another release: it is sent as it came. The serialiser would
-   * drop what it does not know, and fail where something is missing.
+   * The response comes from another process, possibly of another release, and is sent unchanged. The schema serialiser
+   * would drop unknown fields and fail on missing ones.
    */
-  readonly isPassedOn?: true;
-  /** What the body is when it is no JSON. */
+  readonly isPassThrough?: true;
+  /** Media type of the request body, if it is not JSON. */
   readonly consumes?: string;
-  /** When it may be larger than a form. */
+  /** Body size limit, if it is larger than the default for forms. */
   readonly bodyBytesMax?: number;
-  /** What the answer is when it is no JSON. */
+  /** Media type of the response, if it is not JSON. */
   readonly produces?: string;
 }
 
-/** `GET /api/calls/:callId` */
+/** Method and path of a route, such as `GET /api/calls/:callId`. */
 export type EndpointKey = `${'GET' | 'POST' | 'PATCH' | 'DELETE'} /${string}`;
 
 export type PartOf<
@@ -36,36 +44,36 @@ export type PartOf<
   Part extends 'params' | 'query' | 'body' | 'response',
 > = E[Part] extends TSchema ? Static<E[Part]> : undefined;
 
-/** The rules and the settings of a large hospital take a tenth of it. */
+/** Size limit of a configuration upload. The routing or settings of a large hospital need about a tenth of it. */
 export const DOCUMENT_BYTES_MAX = 512 * 1024;
 
 export const strict = { additionalProperties: false } as const;
 
-/** Everybody who works with the site. */
+/** All staff roles. */
 export const VIEWERS = [
   'operations',
   'dutyManager',
   'supervisor',
   'complianceOfficer',
-  'callTaker',
+  'agent',
   'auditor',
   'systemAdministrator',
   'securityAdministrator',
   'auditAdministrator',
 ] as const satisfies readonly Role[];
 
-/** What a program of the hospital may see besides: the site as it is, and the interface itself. */
-export const VIEWERS_AND_PROGRAMS = [...VIEWERS, 'integration'] as const satisfies readonly Role[];
+/** Staff roles plus API clients, which may read the site state and the API description. */
+export const VIEWERS_AND_API_CLIENTS = [...VIEWERS, 'integration'] as const satisfies readonly Role[];
 
-/** Who may see the site as it is now. */
-export const WATCHERS = [...VIEWERS_AND_PROGRAMS, 'wallBoard'] as const satisfies readonly Role[];
+/** Roles that may read the live site state. */
+export const LIVE_VIEWERS = [...VIEWERS_AND_API_CLIENTS, 'wallBoard'] as const satisfies readonly Role[];
 
 export const text = (lengthMax: number, description: string, lengthMin = 1) =>
   Type.String({ minLength: lengthMin, maxLength: lengthMax, description });
 
 export const nullable = <T extends TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
 
-/** As answers are: whoever gets one changes nothing of it. */
+/** Deeply read-only version of a type, used for responses. */
 export type Frozen<T> = T extends readonly (infer One)[]
   ? readonly Frozen<One>[]
   : T extends object
@@ -74,19 +82,19 @@ export type Frozen<T> = T extends readonly (infer One)[]
 
 export const frozen = <S extends TSchema>(schema: S) => Type.Unsafe<Frozen<Static<S>>>(schema);
 
-/** Of a shape that somebody else describes: another standard, or the nodes among themselves. */
-export const whole = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
+/** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
+export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
 
 export const Done = Type.Object({ done: Type.Boolean() });
 
-export const ErrorAnswer = Type.Object({
+export const ErrorResponse = Type.Object({
   error: Type.Object({
     code: Type.String(),
     message: Type.String(),
-    /** What to do next. */
+    /** The next step for the user. */
     action: Type.String(),
     retryable: Type.Boolean(),
-    /** Of bad input: what is wrong at which field. */
+    /** For invalid input, the problem and fix of each field. */
     fields: Type.Optional(
       Type.Array(Type.Object({ path: Type.String(), problem: Type.String(), fix: Type.String() })),
     ),
@@ -94,4 +102,4 @@ export const ErrorAnswer = Type.Object({
   }),
 });
 
-export type ErrorBody = Static<typeof ErrorAnswer>['error'];
+export type ErrorBody = Static<typeof ErrorResponse>['error'];

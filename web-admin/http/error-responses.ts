@@ -1,10 +1,10 @@
-/** What a person is answered when something does not go: a code, a sentence, the next action, the field. */
+/** Maps errors to HTTP responses with a code, a message, the next action and the affected fields. */
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
 import { isOperatingError, type OperatingError } from '../../cluster/base/errors.js';
 import type { ErrorBody } from './endpoint.js';
 import { FIELD_OF_ERROR, HTTP_STATUS, panelErrors } from '../errors.js';
 
-/** What a request may make of the log and of an error sentence. */
+/** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;
 const FIELDS_MAX = 50;
 const UNAUTHORIZED = 401;
@@ -31,12 +31,12 @@ function send(reply: FastifyReply, error: OperatingError, fields?: Fields): Fast
   const { retryAfterSeconds } = body.error;
   if (retryAfterSeconds !== undefined) void reply.header('retry-after', String(retryAfterSeconds));
   const status = HTTP_STATUS[error.code] ?? (error.retryable ? 503 : 400);
-  // RFC 9110 section 15.5.2. No browser opens a window of its own for this scheme, as it would for Basic.
+  // Required by RFC 9110 section 15.5.2. Unlike Basic, the Bearer scheme does not make browsers open a login dialog.
   if (status === UNAUTHORIZED) void reply.header('www-authenticate', 'Bearer realm="Wardline"');
   return reply.code(status).send(body);
 }
 
-export function answerNotFound(request: FastifyRequest, reply: FastifyReply): FastifyReply {
+export function sendNotFound(request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const path = (request.url.split('?')[0] ?? '').slice(0, SHOWN_LENGTH_MAX);
   return send(reply, panelErrors.PANEL_NO_SUCH_PAGE({ method: request.method, path }));
 }
@@ -46,7 +46,10 @@ function statusCodeOf(error: unknown): number {
   return typeof code === 'number' && code >= 400 && code < 600 ? code : 500;
 }
 
-/** `/roles/0` -> `roles.0`; of a key that is missing or unknown, its own name. */
+/**
+ * Returns the field path of a validation error: `/roles/0` becomes `roles.0`. The name of a missing or unknown key is
+ * appended.
+ */
 function pathOf({ instancePath, params }: FastifySchemaValidationError): string {
   const key = params['missingProperty'] ?? params['additionalProperty'];
   const parts = instancePath.split('/').slice(1);
@@ -59,7 +62,7 @@ function descriptionIn(schema: unknown): string | undefined {
   return typeof description === 'string' ? description : undefined;
 }
 
-/** The `description` of a field in the schema is the fix that is shown. */
+/** Returns the fix to show for a validation error, which is the field's `description` in the schema. */
 function fixOf(error: FastifySchemaValidationError & { readonly parentSchema?: unknown }): string {
   const { params, parentSchema } = error;
   if (typeof params['additionalProperty'] === 'string') return 'Remove it.';
@@ -87,16 +90,19 @@ function validationOf(error: unknown): readonly FastifySchemaValidationError[] |
     : undefined;
 }
 
-/** What only the server knows of a field, such as that a name is taken, is said at the field, too. */
+/** Attributes an error raised by a handler, such as a name being taken, to its form fields. */
 function fieldOf({ code, message, action, details }: OperatingError): Fields | undefined {
-  // Of a document: as firmware-config found them (problems.ts).
+  // Configuration problems are passed on as firmware-config reported them (problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
   const path = FIELD_OF_ERROR[code];
   return path === undefined ? undefined : [{ path, problem: message, fix: action }];
 }
 
-/** A person gets a reference; what went wrong inside goes to the log only. */
-export function answerError(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
+/**
+ * Sends the error response for a failed request. For an unexpected error the client gets only a reference, and the
+ * details go to the log.
+ */
+export function sendError(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   if (isOperatingError(error)) return send(reply, error, fieldOf(error));
   const validation = validationOf(error);
   if (validation !== undefined) {

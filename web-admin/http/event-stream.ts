@@ -1,13 +1,13 @@
 /**
- * Server-sent events (HTML Living Standard, section 9.2): the picture in topics, each sent whole when it has changed.
- * A page that comes back, to this node or to another, is sent all topics first: what it missed meanwhile is in them, and
- * nothing has to be kept for it. A connection that is full gets nothing until it has drained, and then only what is
- * newest: slow readers cost no memory.
+ * Sends the site snapshot as server-sent events (HTML Living Standard, section 9.2). The snapshot is split into topics,
+ * and each topic is sent in full when it changes. A client that reconnects, to this node or another, first gets all
+ * topics, so no history has to be kept. A congested connection gets nothing until it has drained, and then only the
+ * latest values, so slow clients use no extra memory.
  */
 import { jsonTextOf } from './json-text.js';
-import type { LivePicture } from '../site-state/site-snapshot.js';
+import type { SiteSnapshot } from '../site-state/site-snapshot.js';
 
-export type Topic = Exclude<keyof LivePicture, 'atWallMs'>;
+export type Topic = Exclude<keyof SiteSnapshot, 'atWallMs'>;
 
 const TOPICS: readonly Topic[] = [
   'node',
@@ -26,36 +26,40 @@ const TOPICS: readonly Topic[] = [
 ];
 
 export interface StreamWriter {
-  /** @returns false when the connection is full; `onDrain` is then called once it is not */
+  /**
+   * Writes to the connection.
+   * @returns False if it is congested; `EventStream.drained` is called once it has drained.
+   */
   write(text: string): boolean;
 }
 
-/** Supervisors, duty managers, wall boards: pages that no seat has. */
+/** Allowance for pages that belong to no seat: supervisors, duty managers and wall boards. */
 const STREAMS_BESIDE_SEATS = 200;
 
 /**
- * How many readers one node takes: more are turned away, so that they cannot take the memory of the calls. Pure.
- * When the other node dies all pages come here, and a page that comes back opens a stream before the one before is given up.
+ * Returns the maximum number of streams on one node. Further streams are rejected to protect the memory that calls
+ * need. All pages move to one node when its partner fails, and a reconnecting page opens a new stream before the old
+ * one is closed, hence two per seat. Pure.
  */
 export function streamsMaxOf(seats: number): number {
   return STREAMS_BESIDE_SEATS + 2 * seats;
 }
 
-/** Of one reader. */
+/** The event stream of one client. */
 export class EventStream {
   readonly #writer: StreamWriter;
-  /** Text of each topic as it was sent, or is to be sent. */
+  /** The JSON of each topic as last sent or about to be sent. */
   readonly #known = new Map<Topic, string>();
   readonly #dirty = new Set<Topic>();
   #isFull = false;
   #number = 0;
-  #missedBeats = 0;
+  #missedHeartbeats = 0;
 
   constructor(writer: StreamWriter) {
     this.#writer = writer;
   }
 
-  send(picture: LivePicture): void {
+  send(picture: SiteSnapshot): void {
     for (const topic of TOPICS) {
       const value = picture[topic];
       const text = typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value);
@@ -66,20 +70,20 @@ export class EventStream {
     this.#flush(picture.atWallMs);
   }
 
-  /** Since the reader has taken something. */
-  get missedBeats(): number {
-    return this.#missedBeats;
+  /** Heartbeats skipped since the connection last drained. */
+  get missedHeartbeats(): number {
+    return this.#missedHeartbeats;
   }
 
-  /** The page, and whatever is between, see that the connection lives. */
-  beat(atWallMs: number): void {
-    if (this.#isFull) this.#missedBeats += 1;
+  /** Sends a heartbeat, so that the page and any proxies see that the connection is alive. */
+  heartbeat(atWallMs: number): void {
+    if (this.#isFull) this.#missedHeartbeats += 1;
     else this.#isFull = !this.#writer.write(`event: beat\ndata: ${String(atWallMs)}\n\n`);
   }
 
   drained(): void {
     this.#isFull = false;
-    this.#missedBeats = 0;
+    this.#missedHeartbeats = 0;
     this.#flush(undefined);
   }
 

@@ -1,7 +1,10 @@
-/** Many who ask at once see the same: it is written out once, and kept as long as somebody has the object. */
+/** Caches the JSON of objects that are sent to many clients, for as long as the object is alive. */
 const written = new WeakMap<object, string>();
 
-/** @param value that nobody changes any more */
+/**
+ * Returns the JSON of `value`, serialising it only once.
+ * @param value Must not be mutated afterwards.
+ */
 export function jsonTextOf(value: object): string {
   const text = written.get(value) ?? JSON.stringify(value);
   written.set(value, text);

@@ -1,43 +1,49 @@
 /**
- * Calls, seats and test calls are those of the house, and the host name of the panel may lead to the DR site: asked there,
- * call control of a node of the house is ordered as long as one answers.
+ * Calls, seats and test calls belong to the primary site, but the panel's host name may resolve to the DR site. The DR
+ * site therefore forwards these commands to call control at the primary site as long as a node there responds.
  */
-import type { LivePicture, PictureNode } from '../site-state/site-snapshot.js';
+import type { SiteSnapshot, SnapshotNode } from '../site-state/site-snapshot.js';
 import type { RouteParts } from './route-registry.js';
 
-type Order = Readonly<Record<string, unknown>>;
+type CommandParams = Readonly<Record<string, unknown>>;
 
-/** Pure. @returns undefined: the node that is asked does it itself */
-export function decideWhoObeys(
-  { nodes }: Pick<LivePicture, 'nodes'>,
+/**
+ * Chooses the node that executes a command. Pure.
+ * @returns Undefined if the node that received the request executes it.
+ */
+export function decideExecutingNode(
+  { nodes }: Pick<SiteSnapshot, 'nodes'>,
   asked: string,
-): PictureNode | undefined {
+): SnapshotNode | undefined {
   const isHere = nodes.some(({ nodeId, place }) => nodeId === asked && place === 'site');
   return isHere
     ? undefined
     : nodes.find(({ place, isControlReachable }) => place === 'site' && isControlReachable);
 }
 
-/** @throws what call control throws, PANEL_NODE_AWAY */
-export function orderHouse(
+/**
+ * Sends a command to call control at the primary site, or to the local one if none is reachable there.
+ * @throws Call control's error, or PANEL_NODE_AWAY.
+ */
+export function commandPrimarySite(
   { live, orders, peers, settings }: RouteParts,
   method: string,
-  order: Order,
+  params: CommandParams,
 ): Promise<unknown> {
-  const other = decideWhoObeys(live.picture(), settings.node);
+  const other = decideExecutingNode(live.picture(), settings.node);
   return other === undefined
-    ? orders.ask('calls', method, order)
-    : peers.order(other.nodeId, 'calls', method, order);
+    ? orders.ask('calls', method, params)
+    : peers.command(other.nodeId, 'calls', method, params);
 }
 
-/** What each node that answers says; of one that fails just now, nothing. */
-export async function askAll(
+/** Queries call control on every reachable node. A remote node that fails yields undefined. */
+export async function queryAllNodes(
   { live, orders, peers, settings }: RouteParts,
   method: string,
 ): Promise<readonly unknown[]> {
   const others = live
     .picture()
     .nodes.filter(({ nodeId, isControlReachable }) => nodeId !== settings.node && isControlReachable);
-  const asked = others.map(({ nodeId }) => peers.order(nodeId, 'calls', method, {}).catch(() => undefined));
+  const asked = others.map(({ nodeId }) => peers.command(nodeId, 'calls', method, {}).catch(() => undefined));
   return Promise.all([orders.ask('calls', method), ...asked]);
 }

@@ -1,38 +1,48 @@
-/** Puts the routes of the contract on the server: each with its schemas, its access and one handler. */
+/** Registers the contract's routes on the server, each with its schemas, access rule and handler. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { Clock } from '../../cluster/base/clock.js';
-import type { CallRecordReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
+import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import { securityOf } from './access.js';
-import { CONTRACT, type Answer, type Body, type ContractKey, type Params, type Query } from './contract.js';
-import { ErrorAnswer, type Access, type Endpoint } from './endpoint.js';
+import {
+  CONTRACT,
+  type ApiResponse,
+  type Body,
+  type ContractKey,
+  type Params,
+  type Query,
+} from './contract.js';
+import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
 import type { SettingsView } from '../features/settings/api.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
-import type { LiveWatch, OrdersPort, PeersPort } from '../site-state/live-monitor.js';
+import type { LiveMonitor, CommandsPort, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 
-/** What handlers work with. */
+/** The dependencies of route handlers. */
 export interface RouteParts {
   readonly identity: Identity;
-  readonly live: LiveWatch;
-  readonly orders: OrdersPort;
+  readonly live: LiveMonitor;
+  readonly orders: CommandsPort;
   readonly peers: PeersPort;
-  readonly records: CallRecordReadPort;
+  readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
   readonly settings: SettingsView;
   readonly clock: Clock;
   readonly readStatus: (request: FastifyRequest) => Promise<PanelStatus>;
 }
 
-export interface Asked<K extends ContractKey> {
+export interface RequestContext<K extends ContractKey> {
   readonly params: Params<K>;
   readonly query: Query<K>;
   readonly body: Body<K>;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
-  /** Who asks. @throws TypeError on a public route, where nobody need be logged in */
+  /**
+   * The authenticated session.
+   * @throws TypeError on a public route, which has no session.
+   */
   readonly session: Session;
 }
 
@@ -42,12 +52,12 @@ declare module 'fastify' {
   }
   interface FastifyRequest {
     session: Session | undefined;
-    /** The other node that asks. */
+    /** ID of the requesting node, on peer routes. */
     peer: string | undefined;
   }
 }
 
-/** `guardRoutes` looks at it before anything else; here it is told to programs. */
+/** `guardRoutes` enforces this header first. The schema only documents it for API clients. */
 const changeHeaders = Type.Object({
   'x-wardline': Type.Literal('1', { description: 'No other site can make a browser send it.' }),
 });
@@ -65,15 +75,15 @@ function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
     ...(body === undefined ? {} : { body }),
     ...(consumes === undefined ? {} : { consumes: [consumes] }),
     response: {
-      // Not by "produces", which would say it of the errors as well.
+      // Fastify's `produces` is not used because it would also apply to error responses.
       200: produces === undefined ? response : { content: { [produces]: { schema: response } } },
-      '4xx': ErrorAnswer,
-      '5xx': ErrorAnswer,
+      '4xx': ErrorResponse,
+      '5xx': ErrorResponse,
     },
   };
 }
 
-/** Everything in an address is text. What is no whole number stays as it is, and is refused. */
+/** Converts integer parameters in the path or query from text. Other values are left for validation to reject. */
 function readNumbers(part: unknown, schema: Endpoint['query']): void {
   const { properties = {} } = (schema ?? {}) as { properties?: Record<string, { type?: string }> };
   const texts = part as Record<string, unknown>;
@@ -83,7 +93,7 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
   }
 }
 
-export class RouteBook {
+export class RouteRegistry {
   readonly #server: FastifyInstance;
   readonly #missing = new Set(Object.keys(CONTRACT));
 
@@ -93,7 +103,9 @@ export class RouteBook {
 
   add<K extends ContractKey>(
     key: K,
-    handle: (asked: Asked<K>) => Promise<Answer<K> | FastifyReply> | Answer<K> | FastifyReply,
+    handle: (
+      context: RequestContext<K>,
+    ) => Promise<ApiResponse<K> | FastifyReply> | ApiResponse<K> | FastifyReply,
   ): void {
     const [method = '', url = ''] = key.split(' ');
     const endpoint: Endpoint = CONTRACT[key];
@@ -103,13 +115,13 @@ export class RouteBook {
       url,
       schema: schemaOf(method, endpoint),
       config: { access: endpoint.access },
-      ...(endpoint.isPassedOn === true ? { serializerCompiler: () => JSON.stringify } : {}),
+      ...(endpoint.isPassThrough === true ? { serializerCompiler: () => JSON.stringify } : {}),
       ...(endpoint.bodyBytesMax === undefined ? {} : { bodyLimit: endpoint.bodyBytesMax }),
       preValidation: (request, _reply, done) => {
         readNumbers(request.params, endpoint.params);
         readNumbers(request.query, endpoint.query);
         if (Buffer.isBuffer(request.body) && endpoint.consumes === undefined) {
-          // To the validator each of its bytes is a field that is unknown.
+          // Reject this early: the validator would report every byte as an unknown field.
           done(panelErrors.PANEL_BAD_REQUEST({ problem: 'its body is no JSON' }));
           return;
         }
@@ -130,7 +142,10 @@ export class RouteBook {
     });
   }
 
-  /** @throws TypeError when a route of the contract has no handler */
+  /**
+   * Checks that the contract is fully implemented.
+   * @throws TypeError if a route has no handler.
+   */
   close(): void {
     if (this.#missing.size > 0)
       throw new TypeError(`routes without a handler: ${[...this.#missing].join(', ')}`);

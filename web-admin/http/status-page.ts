@@ -1,13 +1,13 @@
 /**
- * The placeholder page: which node answers, on which address, and how its daemons are.
+ * The fallback status page: which node responds, on which address, and the state of its daemons.
  *
- * One file without any outside request, Chinese first. Whatever is reported reaches the page as data in a JSON block
- * and is put in with textContent only, so that no report can bring markup or script with it; the policy of
- * server.ts (a nonce per answer) would not run it either.
+ * It is a single document without external resources, in Chinese first. Reported values are embedded as JSON and
+ * inserted only with `textContent`, so a report cannot inject markup or script. The content security policy in
+ * server.ts, with a nonce per response, would block such script as well.
  */
 import type { PanelStatus } from '../site-state/panel-status.js';
 
-/** @returns JSON that cannot end the script element it stands in (HTML, section 4.12.1.3) */
+/** Serialises a value as JSON that cannot terminate the enclosing script element (HTML, section 4.12.1.3). */
 export function embedJson(value: unknown): string {
   return JSON.stringify(value)
     .replaceAll('<', '\\u003c')
@@ -57,7 +57,7 @@ li[data-mood="bad"]::before { background: var(--bad); }
 li span:last-child { margin-left: auto; color: var(--soft); text-align: right; }
 `;
 
-/** Runs in the browser. A connection that is lost is shown at once: a page that stands still looks like good news. */
+/** The page's script. It shows a lost connection at once, because a frozen page would look healthy. */
 const SCRIPT = `
 'use strict';
 const $ = (id) => document.getElementById(id);
@@ -117,11 +117,11 @@ show(JSON.parse($('first').textContent));
 setTimeout(refresh, 2000);
 `;
 
-/** A grey dot, so that browsers do not ask for an icon. */
+/** An inline icon, so that browsers do not request a favicon. */
 const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E%3Ccircle cx='4' cy='4' r='3.5' fill='%232f9e77'/%3E%3C/svg%3E";
 
-const FACTS: readonly (readonly [id: string, zh: string, en: string])[] = [
+const FIELDS: readonly (readonly [id: string, zh: string, en: string])[] = [
   ['node', '节点', 'node'],
   ['address', '节点地址', 'address'],
   ['service', '本节点的服务地址', 'service address'],
@@ -130,11 +130,12 @@ const FACTS: readonly (readonly [id: string, zh: string, en: string])[] = [
 ];
 
 /**
- * @param status shown at once, and renewed by the page itself every two seconds
- * @param nonce the one that the answer's Content-Security-Policy names
+ * Renders the status page.
+ * @param status The initial state; the page refreshes it every two seconds.
+ * @param nonce The nonce in the response's Content-Security-Policy.
  */
 export function renderPage(status: PanelStatus, nonce: string): string {
-  const facts = FACTS.map(
+  const fields = FIELDS.map(
     ([id, zh, en]) => `<dt>${zh} <span class="en">${en}</span></dt><dd id="${id}"></dd>`,
   );
   return `<!doctype html>
@@ -151,7 +152,7 @@ export function renderPage(status: PanelStatus, nonce: string): string {
 <header><div id="light" data-light="${status.light}" aria-hidden="true"></div>
 <div role="status"><h1 id="zh">节点 ${escapeHtml(status.node.id)}</h1><div id="en" class="en" lang="en">Node ${escapeHtml(status.node.id)}</div></div></header>
 <p id="said"></p>
-<dl>${facts.join('')}</dl>
+<dl>${fields.join('')}</dl>
 <section><div>守护进程 <span class="en" lang="en">daemons</span></div><ul id="daemons"></ul></section>
 <noscript><p>本页需要 JavaScript；状态也可在 /api/status 查看。<br><span class="en" lang="en">This page needs JavaScript; the same is at /api/status.</span></p></noscript>
 </main>

@@ -1,13 +1,13 @@
-/** The site as one value, made of what each node says of itself. Pure. */
+/** Builds the site snapshot from the snapshots that the nodes report. Pure. */
 import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
-import type { SiteDocument } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.js';
 import { approvalStateOf } from '../auth/approval-state.js';
 import { isInScope, type CallerScope } from '../auth/model/roles.js';
 import type { DaemonStatus } from './status-source.js';
 import type { Directory } from './directory.js';
 import { handlersOf, isAtSeat } from './model/own-seat.js';
-import { decideAlarms, findUnseen } from './decide-alarms.js';
+import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -18,74 +18,74 @@ import type {
   NodeSnapshot,
 } from './node-snapshot.js';
 import type {
-  LivePicture,
-  PictureAddress,
-  PictureCall,
-  PictureCapacity,
-  PictureEmergencies,
-  PictureNode,
-  PictureParty,
-  PictureQueue,
-  PictureSeat,
-  PictureTakeover,
-  PictureTest,
+  SiteSnapshot,
+  SnapshotAddress,
+  SnapshotCall,
+  SnapshotCapacity,
+  SnapshotEmergencies,
+  SnapshotNode,
+  SnapshotParty,
+  SnapshotQueue,
+  SnapshotSeat,
+  SnapshotTakeover,
+  SnapshotTest,
 } from './site-snapshot.js';
 
-/** What came of a request is told to whoever comes back the next morning. */
-const NEWS_MS = 24 * 3_600_000;
+/** How long the outcome of an approval request is shown, so that the requester still sees it the next morning. */
+const OUTCOME_VISIBLE_MS = 24 * 3_600_000;
 
 export interface SeenNode {
   readonly snapshot: NodeSnapshot;
-  /** When this panel got it. */
+  /** When this panel received the snapshot. */
   readonly seenWallMs: number;
-  /** The last question was answered. */
+  /** False once the node has stopped responding to polls. */
   readonly isAnswering: boolean;
 }
 
-export interface PictureInput {
-  readonly site: SiteDocument;
-  /** The node that makes the picture. */
+export interface SnapshotInput {
+  readonly site: SiteConfig;
+  /** The node that builds the snapshot. */
   readonly node: string;
   readonly seen: ReadonlyMap<string, SeenNode>;
   readonly departmentIds: readonly string[];
-  /** Those of them to which numbers for emergencies lead. */
+  /** The departments to which emergency numbers are routed. */
   readonly emergencyDepartmentIds: readonly string[];
-  /** Calls at a time over all trunks; undefined: not known. */
+  /** Concurrent call capacity of all trunks; undefined if unknown. */
   readonly trunkLines: number | undefined;
   readonly approvals: readonly ApprovalRecord[];
-  /** Of the picture before this one. */
-  readonly seatsBefore: readonly PictureSeat[];
+  /** The seats of the previous snapshot. */
+  readonly seatsBefore: readonly SnapshotSeat[];
   readonly nowWallMs: number;
 }
 
-/** Whoever of the others reaches it says so; those of an older release say nothing of it. */
-function stateOfVoter(id: string, seen: PictureInput['seen']): PictureNode['state'] {
-  const said = [...seen.values()].flatMap(({ snapshot, isAnswering }) =>
+/** A witness is up if any other node reaches it. Nodes of an older release do not report witnesses. */
+function stateOfVoter(id: string, seen: SnapshotInput['seen']): SnapshotNode['state'] {
+  const voterReports = [...seen.values()].flatMap(({ snapshot, isAnswering }) =>
     isAnswering && snapshot.report.state === 'fresh' ? (snapshot.report.report.voters ?? []) : [],
   );
-  const words = said.filter(({ nodeId }) => nodeId === id);
-  return words.length === 0 || words.some(({ isUp }) => isUp) ? 'voter' : 'silent';
+  const ownReports = voterReports.filter(({ nodeId }) => nodeId === id);
+  return ownReports.length === 0 || ownReports.some(({ isUp }) => isUp) ? 'voter' : 'silent';
 }
 
-/** rtpengine takes two ports for each of two legs. */
+/** rtpengine uses two ports for each of a call's two legs. */
 const PORTS_PER_CALL = 4;
 
 /**
- * Its report tells of what the node service asks. Of the node service, call control and the panel itself the panel knows: it
- * has just asked them.
+ * Lists a node's processes. The node report covers the daemons that the node service probes. The states of the node
+ * service, call control and the panel follow from whether they just responded.
  */
 function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
-  const asked = (name: string, isUp: boolean): DaemonStatus =>
+  const probed = (name: string, isUp: boolean): DaemonStatus =>
     isUp ? { name, state: 'up', detail: 'answers' } : { name, state: 'down', detail: 'gives no answer' };
   return [
     ...(report.state === 'fresh' ? report.report.daemons.filter(({ name }) => name !== 'calls') : []),
-    asked('calls', control !== null),
-    asked('node', report.state === 'fresh'),
-    asked('admin', true),
+    probed('calls', control !== null),
+    probed('node', report.state === 'fresh'),
+    probed('admin', true),
   ];
 }
 
-function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']): PictureNode {
+function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): SnapshotNode {
   const { id, place, role, address, serviceAddress = null } = site;
   const seen = all.get(id);
   const known = seen?.isAnswering === true ? seen.snapshot : undefined;
@@ -106,7 +106,7 @@ function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']):
     serviceAddresses: fresh?.serviceAddresses ?? [],
     isControlReachable: status !== undefined,
     isMediaReachable: status?.isMediaReachable ?? false,
-    isEngineReachable: status !== undefined && status.isEngineThere !== false,
+    isEngineReachable: status !== undefined && status.isEngineConnected !== false,
     calls: status?.calls ?? 0,
     opened: status?.opened ?? 0,
     backlog: backlog?.entries ?? 0,
@@ -115,7 +115,7 @@ function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']):
     isLinked: status?.partner?.isLinked === true,
     aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
     unheldSinceWallMs: status?.copies?.isHeld === false ? status.copies.sinceWallMs : null,
-    islandSinceWallMs: fresh?.islandSinceWallMs ?? null,
+    isolatedSinceWallMs: fresh?.isolatedSinceWallMs ?? null,
     isFenced: fresh?.isFenced ?? false,
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
     isDraining: status?.isDraining ?? false,
@@ -129,10 +129,11 @@ function nodeOf(site: SiteDocument['nodes'][number], all: PictureInput['seen']):
   };
 }
 
-function addressesOf(nodes: readonly PictureNode[]): readonly PictureAddress[] {
+function addressesOf(nodes: readonly SnapshotNode[]): readonly SnapshotAddress[] {
   return nodes.flatMap(({ nodeId, place, serviceAddress }) => {
     if (serviceAddress === null) return [];
-    // Of two that say so, the later word counts: the earlier one may be the last of a node that has died since.
+    // If two nodes claim the address, prefer the newer report: the older may be the last one from a node that has since
+    // failed.
     const [holder] = nodes
       .filter((node) => node.serviceAddresses.some((one) => one.address === serviceAddress && one.isHeld))
       .sort((a, b) => (b.seenWallMs ?? 0) - (a.seenWallMs ?? 0));
@@ -140,14 +141,14 @@ function addressesOf(nodes: readonly PictureNode[]): readonly PictureAddress[] {
       .flatMap(({ serviceAddresses }) => serviceAddresses)
       .flatMap(({ address, generation }) => (address === serviceAddress ? (generation ?? []) : []));
     const stale = nodes.filter((node) => node.place === place && node.state === 'stale');
-    const untold = stale.find((node) => node.nodeId === nodeId) ?? stale[0];
-    const unseen = place === 'site' ? findUnseen(nodes) : undefined;
+    const staleNode = stale.find((node) => node.nodeId === nodeId) ?? stale[0];
+    const nodeWithoutPanel = place === 'site' ? findNodeWithoutPanel(nodes) : undefined;
     return [
       {
         home: nodeId,
         address: serviceAddress,
-        // The death of a node service moves nothing: what nobody else holds is where it was.
-        holder: (holder ?? unseen ?? untold)?.nodeId ?? null,
+        // A node service crash does not move addresses, so an address that no other node claims is still where it was.
+        holder: (holder ?? nodeWithoutPanel ?? staleNode)?.nodeId ?? null,
         generation: generations.length === 0 ? null : Math.max(...generations),
       },
     ];
@@ -155,26 +156,26 @@ function addressesOf(nodes: readonly PictureNode[]): readonly PictureAddress[] {
 }
 
 function takeoversOf(
-  addresses: readonly PictureAddress[],
+  addresses: readonly SnapshotAddress[],
   lists: readonly (readonly ControlTakeover[])[],
-): readonly PictureTakeover[] {
+): readonly SnapshotTakeover[] {
   return lists
     .flat()
     .map((one) => ({ ...one, address: addresses.find(({ home }) => home === one.home)?.address ?? one.home }))
     .sort((a, b) => b.atWallMs - a.atWallMs);
 }
 
-function partyOf({ kind, number = '', trunkId = '', seatId = '' }: ControlParty): PictureParty {
+function partyOf({ kind, number = '', trunkId = '', seatId = '' }: ControlParty): SnapshotParty {
   return { kind, number, trunkId, seatId };
 }
 
 interface Queued {
   readonly entry: ControlEntry;
-  /** 1: the next of the department; null: nobody calls him any more. */
+  /** Position in the department's queue, starting at 1; null if callback attempts have been abandoned. */
   readonly position: number | null;
 }
 
-/** By call. The queue comes in the order in which it is served. */
+/** Returns queue positions by call ID. `queue` is in the order in which it is served. */
 function positionsOf(queue: readonly ControlEntry[]): ReadonlyMap<string, Queued> {
   const counts = new Map<string, number>();
   return new Map(
@@ -187,7 +188,7 @@ function positionsOf(queue: readonly ControlEntry[]): ReadonlyMap<string, Queued
   );
 }
 
-function callOf(node: string, call: ControlCall, queued: Queued | undefined): PictureCall {
+function callOf(node: string, call: ControlCall, queued: Queued | undefined): SnapshotCall {
   const { entry, position = null } = queued ?? {};
   const { place } = call;
   const mark = entry?.emergency;
@@ -209,7 +210,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Pi
     isMoved: place?.movedFrom !== undefined,
     emergency:
       mark !== undefined
-        ? { trigger: mark.trigger, sinceWallMs: mark.sinceWallMs, isOutside: mark.isOutsideRung }
+        ? { trigger: mark.trigger, sinceWallMs: mark.sinceWallMs, isOutside: mark.isExternalRinging }
         : place?.trigger !== undefined
           ? { trigger: place.trigger, sinceWallMs: place.arrivedWallMs, isOutside: false }
           : call.isEmergency === true
@@ -218,8 +219,10 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Pi
   };
 }
 
-/** Who is called back waits as others do, but for nobody on the line. Both nodes know of his place; whoever has it tells of it. */
-function callbacksOf(node: string, queued: Iterable<Queued>): readonly PictureCall[] {
+/**
+ * Lists callback requests as waiting calls. Both nodes know each queue entry, so only the node that owns it reports it.
+ */
+function callbacksOf(node: string, queued: Iterable<Queued>): readonly SnapshotCall[] {
   return [...queued].flatMap(({ entry, position }) => {
     const { callId, departmentId, priority, arrivedWallMs, offer, emergency, callback, mediaNode } = entry;
     if (callback === undefined || mediaNode !== node) return [];
@@ -240,7 +243,7 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly PictureCa
         position,
         isMoved: false,
         ringingSeatIds: offer?.seatIds ?? [],
-        // Each attempt makes a new mark.
+        // Use the arrival time, because each callback attempt renews the emergency mark.
         emergency:
           emergency === undefined
             ? null
@@ -252,26 +255,32 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly PictureCa
 
 type SeatLists = readonly (readonly [node: string, seats: readonly ControlSeat[]])[];
 
-/** The DR site has all seats for its own, for callers who reach nobody else: of the hospital's it is believed only when that is dark. */
-function withoutStandIns(lists: SeatLists, site: SiteDocument): SeatLists {
-  const inHouse = new Set(site.nodes.filter(({ place }) => place === 'site').map(({ id }) => id));
-  const ofHouse = new Set(
+/**
+ * Drops the DR site's entries for seats that the primary site dispatches. The DR site claims all seats, for callers who
+ * cannot reach the primary site, so its view counts only when that site is down.
+ */
+function withoutDrSeats(lists: SeatLists, site: SiteConfig): SeatLists {
+  const primaryNodeIds = new Set(site.nodes.filter(({ place }) => place === 'site').map(({ id }) => id));
+  const primarySeatIds = new Set(
     lists
-      .flatMap(([node, seats]) => (inHouse.has(node) ? seats : []))
-      .flatMap(({ seatId, dispatchNode = '' }) => (inHouse.has(dispatchNode) ? seatId : [])),
+      .flatMap(([node, seats]) => (primaryNodeIds.has(node) ? seats : []))
+      .flatMap(({ seatId, dispatchNode = '' }) => (primaryNodeIds.has(dispatchNode) ? seatId : [])),
   );
   return lists.map(([node, seats]) => [
     node,
-    inHouse.has(node) ? seats : seats.filter(({ seatId }) => !ofHouse.has(seatId)),
+    primaryNodeIds.has(node) ? seats : seats.filter(({ seatId }) => !primarySeatIds.has(seatId)),
   ]);
 }
 
-/** Both nodes know of every phone: the word of the one that dispatches the seat counts, as long as it is there. */
-function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: PictureInput): PictureSeat[] {
+/**
+ * Merges the nodes' seat lists. Both nodes know every phone; the report of the dispatching node wins while that node
+ * responds.
+ */
+function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: SnapshotInput): SnapshotSeat[] {
   const awaySince = new Map(seatsBefore.map((seat) => [seat.seatId, seat.awaySinceWallMs]));
-  const merged = new Map<string, PictureSeat>();
-  for (const [node, seats] of withoutStandIns(lists, site))
-    for (const { seatId, extension, callTakerId, reason, ...seat } of seats) {
+  const merged = new Map<string, SnapshotSeat>();
+  for (const [node, seats] of withoutDrSeats(lists, site))
+    for (const { seatId, extension, agentId, reason, ...seat } of seats) {
       if (merged.has(seatId) && seat.dispatchNode !== node) continue;
       const { state, departmentIds, takesEmergencies, isReachable, dispatchNode } = seat;
       merged.set(seatId, {
@@ -281,7 +290,7 @@ function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: PictureI
         departmentIds,
         takesEmergencies,
         isReachable,
-        callTakerId: callTakerId ?? null,
+        agentId: agentId ?? null,
         reason: reason ?? null,
         isLeaving: seat.isLeaving ?? false,
         hasCallToNote: seat.hasCallToNote ?? state === 'wrapUp',
@@ -292,7 +301,7 @@ function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: PictureI
   return [...merged.values()].sort((a, b) => a.extension.localeCompare(b.extension));
 }
 
-function mergeTests(lists: readonly (readonly ControlTest[])[]): readonly PictureTest[] {
+function mergeTests(lists: readonly (readonly ControlTest[])[]): readonly SnapshotTest[] {
   const merged = new Map<string, ControlTest>();
   for (const one of lists.flat()) {
     const key = `${one.number} ${one.trunkId}`;
@@ -312,11 +321,12 @@ function mergeTests(lists: readonly (readonly ControlTest[])[]): readonly Pictur
 
 function queueOf(
   departmentId: string,
-  calls: readonly PictureCall[],
-  seats: readonly PictureSeat[],
-): PictureQueue {
+  calls: readonly SnapshotCall[],
+  seats: readonly SnapshotSeat[],
+): SnapshotQueue {
   const all = calls.filter((one) => one.departmentId === departmentId && one.waitingSinceWallMs !== null);
-  // An emergency whose line broke waits for help as before; others who have hung up need not be hurried for.
+  // A dropped emergency call still counts as waiting. Other callback requests are not urgent and are counted
+  // separately.
   const waiting = all.filter(({ callback, emergency }) => callback === undefined || emergency !== null);
   const members = seats.filter((seat) => seat.departmentIds.includes(departmentId));
   const since = waiting.map(({ waitingSinceWallMs }) => waitingSinceWallMs ?? Infinity);
@@ -328,11 +338,11 @@ function queueOf(
     oldestWallMs: since.length === 0 ? null : Math.min(...since),
     seatsReady: members.filter(({ state, isReachable }) => state === 'ready' && isReachable).length,
     seatsTalking: members.filter(({ state }) => state === 'talking').length,
-    seatsIn: members.filter(({ callTakerId }) => callTakerId !== null).length,
+    seatsIn: members.filter(({ agentId }) => agentId !== null).length,
   };
 }
 
-function emergenciesOf(calls: readonly PictureCall[]): PictureEmergencies {
+function emergenciesOf(calls: readonly SnapshotCall[]): SnapshotEmergencies {
   const all = calls.filter(({ emergency, callback }) => emergency !== null && callback !== 'givenUp');
   const waiting = all.filter(({ waitingSinceWallMs }) => waitingSinceWallMs !== null);
   const since = waiting.map(({ emergency }) => emergency?.sinceWallMs ?? Infinity);
@@ -343,7 +353,7 @@ function emergenciesOf(calls: readonly PictureCall[]): PictureEmergencies {
   };
 }
 
-function capacityOf({ site, trunkLines }: PictureInput, nodes: readonly PictureNode[]): PictureCapacity {
+function capacityOf({ site, trunkLines }: SnapshotInput, nodes: readonly SnapshotNode[]): SnapshotCapacity {
   const bounds = [
     { bound: 'machine', aloneCalls: site.media.callsMax },
     {
@@ -357,7 +367,7 @@ function capacityOf({ site, trunkLines }: PictureInput, nodes: readonly PictureN
   return { ...narrowest, nowCalls: pair.reduce((sum, { calls }) => sum + calls, 0) };
 }
 
-export function describeSite(input: PictureInput): LivePicture {
+export function describeSite(input: SnapshotInput): SiteSnapshot {
   const { site, seen, nowWallMs, emergencyDepartmentIds } = input;
   const nodes = site.nodes.map((node) => nodeOf(node, seen));
   const controls = [...seen].flatMap(([id, { snapshot, isAnswering }]) =>
@@ -426,10 +436,12 @@ export function describeSite(input: PictureInput): LivePicture {
   };
 }
 
-/** What waits, and what came of the others as long as it is news. Whoever has withdrawn something knows it. */
-function approvalsOf(records: readonly ApprovalRecord[], nowWallMs: number): LivePicture['approvals'] {
+/** Lists pending approvals and recent outcomes. Withdrawn requests are omitted because the requester already knows. */
+function approvalsOf(records: readonly ApprovalRecord[], nowWallMs: number): SiteSnapshot['approvals'] {
   return records
-    .filter(({ decidedWallMs, expiresWallMs }) => nowWallMs - (decidedWallMs ?? expiresWallMs) < NEWS_MS)
+    .filter(
+      ({ decidedWallMs, expiresWallMs }) => nowWallMs - (decidedWallMs ?? expiresWallMs) < OUTCOME_VISIBLE_MS,
+    )
     .filter(({ state }) => state !== 'withdrawn')
     .map((record) => {
       const { approvalId, kind, requestedBy } = record;
@@ -437,11 +449,13 @@ function approvalsOf(records: readonly ApprovalRecord[], nowWallMs: number): Liv
     });
 }
 
-/** What waits, for those who have to do with approvals; an outcome is for whoever has asked. */
+/**
+ * Filters approvals for one account: pending ones for roles that may read approvals, and outcomes for the requester.
+ */
 export function approvalsFor(
-  { approvals }: Pick<LivePicture, 'approvals'>,
+  { approvals }: Pick<SiteSnapshot, 'approvals'>,
   { accountId, roles }: { readonly accountId: string; readonly roles: readonly string[] },
-): LivePicture['approvals'] {
+): SiteSnapshot['approvals'] {
   const isReader = APPROVAL_READERS.some((role) => roles.includes(role));
   return approvals.filter(({ state, requestedBy }) =>
     state === 'pending' ? isReader : requestedBy === accountId,
@@ -449,31 +463,29 @@ export function approvalsFor(
 }
 
 /**
- * What of it an account may see: callers of its own departments, what people dial there, and whoever is at its own seat;
- * numbers of calls are no secret.
+ * Filters the snapshot's calls to those that an account may see: calls of its departments, calls dialled by their
+ * agents and seats, and the call at its own seat. Call counts are not restricted.
  */
-export function pictureFor(
-  picture: LivePicture,
+export function snapshotFor(
+  picture: SiteSnapshot,
   scope: CallerScope,
   directory: Directory,
   ownSeatId?: string,
-): LivePicture {
+): SiteSnapshot {
   if (scope.kind === 'all') return picture;
-  const { callTakers, seats } = handlersOf(directory, scope);
+  const { agents, seats } = handlersOf(directory, scope);
   const own = picture.seats.filter(
-    ({ seatId, callTakerId }) => seats.includes(seatId) || callTakers.includes(callTakerId ?? ''),
+    ({ seatId, agentId }) => seats.includes(seatId) || agents.includes(agentId ?? ''),
   );
-  const isSeen = (call: PictureCall): boolean =>
+  const isSeen = (call: SnapshotCall): boolean =>
     isInScope(scope, call.departmentId) ||
     isAtSeat(call, ownSeatId) ||
     (call.departmentId === null && own.some(({ seatId }) => isAtSeat(call, seatId)));
   return { ...picture, calls: picture.calls.filter(isSeen) };
 }
 
-/** For a screen that anybody walks past: who sits where, and who has asked for what, is for whoever logs in. */
-export function withoutPeople(picture: LivePicture): LivePicture {
-  const seats = picture.seats.map((seat) =>
-    seat.callTakerId === null ? seat : { ...seat, callTakerId: '' },
-  );
+/** Removes agent identities and approvals, for a wall board that passers-by can see. */
+export function withoutStaff(picture: SiteSnapshot): SiteSnapshot {
+  const seats = picture.seats.map((seat) => (seat.agentId === null ? seat : { ...seat, agentId: '' }));
   return { ...picture, seats, approvals: [] };
 }

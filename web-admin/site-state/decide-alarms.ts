@@ -1,13 +1,13 @@
-/** What needs a person now, worst first; the pages have a sentence and the next action for each code. Pure. */
+/** Derives the active alarms, most severe first. The pages have a description and a next action for each code. Pure. */
 import type {
   Alarm,
-  PictureAddress,
-  PictureCall,
-  PictureNode,
-  PictureSeat,
-  PictureTakeover,
-  PictureTest,
-  PictureTrunk,
+  SnapshotAddress,
+  SnapshotCall,
+  SnapshotNode,
+  SnapshotSeat,
+  SnapshotTakeover,
+  SnapshotTest,
+  SnapshotTrunk,
 } from './site-snapshot.js';
 
 export type AlarmCode =
@@ -51,53 +51,60 @@ export type AlarmCode =
   | 'certificateEnds';
 
 export interface AlarmInput {
-  /** The node that makes the picture. */
+  /** The node that builds the snapshot. */
   readonly node: string;
-  readonly nodes: readonly PictureNode[];
-  readonly addresses: readonly PictureAddress[];
-  readonly takeovers: readonly PictureTakeover[];
-  readonly trunks: readonly PictureTrunk[];
-  readonly tests: readonly PictureTest[];
-  readonly calls: readonly PictureCall[];
-  readonly seats: readonly PictureSeat[];
-  /** Departments to which numbers for emergencies lead. */
+  readonly nodes: readonly SnapshotNode[];
+  readonly addresses: readonly SnapshotAddress[];
+  readonly takeovers: readonly SnapshotTakeover[];
+  readonly trunks: readonly SnapshotTrunk[];
+  readonly tests: readonly SnapshotTest[];
+  readonly calls: readonly SnapshotCall[];
+  readonly seats: readonly SnapshotSeat[];
+  /** Departments to which emergency numbers are routed. */
   readonly emergencyDepartmentIds: readonly string[];
   readonly nowWallMs: number;
 }
 
-/** 95 % of emergencies shall be answered in 10 s. */
+/** The service level target is to answer 95 % of emergencies within 10 s. */
 const EMERGENCY_MS_MAX = 10_000;
 const BACKLOG_MS_MAX = 60_000;
-/** A link that is being made again is no news. */
-const ALONE_MS_MIN = 3000;
-/** An election is over by then. */
-const NO_QUORUM_MS_MIN = 3000;
-/** Sites that are switched on as a whole need some seconds until the DR site answers. */
-const ISLAND_MS_MIN = 10_000;
-/** A carrier that does not answer once is asked again after 2 and 4 s. */
-const UNREGISTERED_MS_MIN = 10_000;
-/** For less, callers try again. */
-const FULL_MS_MIN = 10_000;
-/** A node that has just started does not know yet what has registered at its partner. */
-const AWAY_MS_MIN = 5000;
-/** Answers take up to a second. From 2 s on no address is moved by hand, and later panels refuse each other. */
-const CLOCKS_APART_MS_MAX = 3000;
-/** Journals and recordings need room to grow until somebody has come. */
+/** Grace period for the partner link to reconnect. */
+const PARTNER_LINK_GRACE_MS = 3000;
+/** Grace period for a leader election. */
+const NO_QUORUM_GRACE_MS = 3000;
+/** Grace period for the DR site to respond when the whole site is powered on at once. */
+const ISOLATED_GRACE_MS = 10_000;
+/** Grace period for registration retries, which follow after 2 and 4 s. */
+const UNREGISTERED_GRACE_MS = 10_000;
+/** Grace period for a full trunk. Callers simply redial after a shorter blockage. */
+const TRUNK_FULL_GRACE_MS = 10_000;
+/** Grace period for a node that has just started and does not yet know its partner's registrations. */
+const PHONE_UNREACHABLE_GRACE_MS = 5000;
+/**
+ * Allows for responses that take up to a second. Planned moves are rejected from 2 s of skew, and with larger skew the
+ * panels reject each other's tokens.
+ */
+const CLOCK_SKEW_MS_MAX = 3000;
+/** Disk usage thresholds. They leave journals and recordings room to grow until an operator responds. */
 const DISK_PERCENT = { warning: 85, critical: 95 };
-/** For whoever comes to the screen because of it. */
+/** How long a takeover alarm is shown, so that an operator who arrives later still sees it. */
 const TAKEOVER_MS_SHOWN = 15 * 60_000;
-/** A hospital's authority takes its time. */
+/** Warn early, because a hospital's CA can be slow to renew a certificate. */
 const CERTIFICATE_MS_LEFT = 30 * 86_400_000;
 
-/** A moment that is still to come: a clock was set back meanwhile, and the trouble is as old as it ever was. */
+/**
+ * Returns true if a condition has lasted `minMs`. A start time in the future means that a clock was set back, so the
+ * absolute difference is used.
+ */
 function hasLasted(sinceWallMs: number, nowWallMs: number, minMs: number): boolean {
   return Math.abs(nowWallMs - sinceWallMs) >= minMs;
 }
 
 /**
- * A node whose panel alone is away: its partner's call control hears its own. What the partner does not hold is there.
+ * Finds a node whose panel is unreachable although its call control is still linked to the partner's. That node is
+ * assumed to hold every address that the partner does not.
  */
-export function findUnseen(nodes: readonly PictureNode[]): PictureNode | undefined {
+export function findNodeWithoutPanel(nodes: readonly SnapshotNode[]): SnapshotNode | undefined {
   const isHeard = nodes.some(({ isLinked }) => isLinked);
   return isHeard ? nodes.find(({ state, place }) => state === 'silent' && place === 'site') : undefined;
 }
@@ -112,18 +119,18 @@ function alarm(
   return { alarmId: [code, ...Object.values(params)].join(' '), code, severity, params, ...since };
 }
 
-/** The node could not be taken over from now, or not with all that it knows. */
-function ofPair(node: PictureNode, nowWallMs: number): readonly Alarm[] {
+/** Returns alarms for a node whose partner could not take over now, or not with all of its state. */
+function pairAlarms(node: SnapshotNode, nowWallMs: number): readonly Alarm[] {
   const { nodeId, aloneSinceWallMs, unheldSinceWallMs, isLinked, daemons } = node;
   const params = { node: nodeId };
   if (aloneSinceWallMs !== null)
-    return hasLasted(aloneSinceWallMs, nowWallMs, ALONE_MS_MIN)
+    return hasLasted(aloneSinceWallMs, nowWallMs, PARTNER_LINK_GRACE_MS)
       ? [alarm('alone', 'critical', params, aloneSinceWallMs)]
       : [];
   const replica = daemons.find(({ name }) => name === 'redis-partner');
-  // A node without a partner has nobody who could confirm anything.
+  // Without a partner link, confirmations are not expected.
   const isUnheld =
-    isLinked && unheldSinceWallMs !== null && hasLasted(unheldSinceWallMs, nowWallMs, ALONE_MS_MIN);
+    isLinked && unheldSinceWallMs !== null && hasLasted(unheldSinceWallMs, nowWallMs, PARTNER_LINK_GRACE_MS);
   return [
     ...(replica?.state === 'starting'
       ? [alarm('notReplicated', 'warning', params, replica.sinceWallMs)]
@@ -132,23 +139,23 @@ function ofPair(node: PictureNode, nowWallMs: number): readonly Alarm[] {
   ];
 }
 
-/** The partner is alive, and what moves the addresses does not hear it (continuity.md, rule 4). */
-function ofHeartbeat({ nodeId, serviceAddresses }: PictureNode): readonly Alarm[] {
+/** Returns alarms for a partner that is alive but whose VRRP advertisements do not arrive (continuity.md, rule 4). */
+function heartbeatAlarms({ nodeId, serviceAddresses }: SnapshotNode): readonly Alarm[] {
   return serviceAddresses
     .filter(({ isPathLost }) => isPathLost === true)
     .map(({ address }) => alarm('heartbeatLost', 'warning', { node: nodeId, address }));
 }
 
-function ofClock({ nodeId, clockAheadMs }: PictureNode, own: string): readonly Alarm[] {
+function clockAlarms({ nodeId, clockAheadMs }: SnapshotNode, own: string): readonly Alarm[] {
   const apartMs = Math.abs(clockAheadMs ?? 0);
-  if (apartMs <= CLOCKS_APART_MS_MAX) return [];
+  if (apartMs <= CLOCK_SKEW_MS_MAX) return [];
   const seconds = String(Math.round(apartMs / 1000));
   const params = { node: nodeId, from: own, seconds };
   return [{ ...alarm('clocksApart', 'warning', params), alarmId: `clocksApart ${nodeId}` }];
 }
 
-/** One may be chance: two in a row are none. */
-function ofTests(tests: readonly PictureTest[]): readonly Alarm[] {
+/** Returns test call alarms. A single failure may be chance, so the alarm needs two in a row. */
+function testCallAlarms(tests: readonly SnapshotTest[]): readonly Alarm[] {
   const failing = tests
     .filter(({ failuresInARow }) => failuresInARow >= 2)
     .map(({ number, trunkId }) => alarm('testCallFails', 'critical', { number, trunk: trunkId }));
@@ -156,41 +163,47 @@ function ofTests(tests: readonly PictureTest[]): readonly Alarm[] {
   return isOverdue ? [...failing, alarm('testsOverdue', 'warning', {})] : failing;
 }
 
-/** Calls go on without it; what people change cannot be saved. Most nodes are away, or they answer without their stores. */
-function ofStore(nodes: readonly PictureNode[], nowWallMs: number): readonly Alarm[] {
+/**
+ * Returns an alarm when the store is unavailable, because most nodes are down or because their stores are. Calls
+ * continue, but changes cannot be saved.
+ */
+function storeAlarms(nodes: readonly SnapshotNode[], nowWallMs: number): readonly Alarm[] {
   const stores = nodes.flatMap(({ daemons }) => daemons.filter(({ name }) => name === 'rqlited'));
   if (stores.length === 0 || stores.some(({ state }) => state === 'up')) return [];
   const since = stores.map(({ sinceWallMs }) => sinceWallMs).filter((one) => one !== undefined);
   const sinceWallMs = since.length === 0 ? undefined : Math.max(...since);
-  const isLasting = hasLasted(sinceWallMs ?? 0, nowWallMs, NO_QUORUM_MS_MIN);
+  const isLasting = hasLasted(sinceWallMs ?? 0, nowWallMs, NO_QUORUM_GRACE_MS);
   const away = nodes.filter(({ state }) => state === 'silent');
   const code = 2 * away.length > nodes.length ? 'noQuorum' : 'storesAway';
   return isLasting ? [alarm(code, 'warning', {}, sinceWallMs)] : [];
 }
 
-/** All nodes of a place when none of them answers: one trouble, not one of each node and address. */
-function findSilentPlace(nodes: readonly PictureNode[], wanted: string): readonly PictureNode[] {
+/**
+ * Returns the nodes of a location if none of them responds, so that one alarm replaces those of each node and address.
+ */
+function findSilentLocation(nodes: readonly SnapshotNode[], wanted: string): readonly SnapshotNode[] {
   const there = nodes.filter(({ place }) => place === wanted);
   return there.every(({ state }) => state === 'silent') ? there : [];
 }
 
-/** As the DR site sees it when the house is dark, or the line to it is cut. */
-function ofHouse(silent: readonly PictureNode[]): readonly Alarm[] {
+/** Returns the alarm that the DR site raises when the primary site is down or unreachable. */
+function primarySiteAlarms(silent: readonly SnapshotNode[]): readonly Alarm[] {
   const seen = silent.map(({ seenWallMs }) => seenWallMs).filter((one) => one !== null);
   const sinceWallMs = seen.length === 0 ? undefined : Math.max(...seen);
   return silent.length === 0 ? [] : [alarm('houseSilent', 'critical', {}, sinceWallMs)];
 }
 
-function ofStanding(
-  { nodeId, islandSinceWallMs, isFenced }: PictureNode,
+function siteRoleAlarms(
+  { nodeId, isolatedSinceWallMs, isFenced }: SnapshotNode,
   nowWallMs: number,
 ): readonly Alarm[] {
-  if (isFenced) return [alarm('fenced', 'critical', { node: nodeId }, islandSinceWallMs)];
-  const isIsland = islandSinceWallMs !== null && hasLasted(islandSinceWallMs, nowWallMs, ISLAND_MS_MIN);
-  return isIsland ? [alarm('island', 'critical', { node: nodeId }, islandSinceWallMs)] : [];
+  if (isFenced) return [alarm('fenced', 'critical', { node: nodeId }, isolatedSinceWallMs)];
+  const isIsolated =
+    isolatedSinceWallMs !== null && hasLasted(isolatedSinceWallMs, nowWallMs, ISOLATED_GRACE_MS);
+  return isIsolated ? [alarm('island', 'critical', { node: nodeId }, isolatedSinceWallMs)] : [];
 }
 
-function ofMachine({ nodeId, disk, certificates }: PictureNode, nowWallMs: number): readonly Alarm[] {
+function hostAlarms({ nodeId, disk, certificates }: SnapshotNode, nowWallMs: number): readonly Alarm[] {
   const used = disk?.usedPercent ?? 0;
   const params = { node: nodeId, percent: String(used) };
   return [
@@ -201,7 +214,8 @@ function ofMachine({ nodeId, disk, certificates }: PictureNode, nowWallMs: numbe
       .filter(({ expiresWallMs }) => expiresWallMs - nowWallMs < CERTIFICATE_MS_LEFT)
       .map(({ of, expiresWallMs }) => {
         const days = String(Math.max(0, Math.floor((expiresWallMs - nowWallMs) / 86_400_000)));
-        // Browsers that have once trusted the panel let nobody past one that has ended, and phones do not register.
+        // Critical once expired: browsers that have trusted the panel before refuse to connect, and phones cannot
+        // register.
         return expiresWallMs <= nowWallMs
           ? alarm('certificateEnds', 'critical', { node: nodeId, of, days }, expiresWallMs)
           : alarm('certificateEnds', 'warning', { node: nodeId, of, days });
@@ -209,11 +223,14 @@ function ofMachine({ nodeId, disk, certificates }: PictureNode, nowWallMs: numbe
   ];
 }
 
-/** Nobody can call by a node without one of these. */
+/** The processes without which a node cannot handle calls. */
 const CALL_PATH = ['calls', 'sip-engine', 'rtpengine'];
 
-/** Told by call control, or by the node service, whichever sees it first; one that is away makes the others look so, too. */
-function ofCallPath({ nodeId, daemons, ...node }: PictureNode): readonly Alarm[] {
+/**
+ * Returns alarms for call-path processes, as reported by call control or the node service, whichever notices first. If
+ * call control is down, only that is reported, because the others then appear down too.
+ */
+function callPathAlarms({ nodeId, daemons, ...node }: SnapshotNode): readonly Alarm[] {
   const params = { node: nodeId };
   const isDown = (name: string): boolean => daemons.some((one) => one.name === name && one.state === 'down');
   if (!node.isControlReachable) return [alarm('callsDown', 'critical', params)];
@@ -223,7 +240,7 @@ function ofCallPath({ nodeId, daemons, ...node }: PictureNode): readonly Alarm[]
   ];
 }
 
-function ofDaemons({ nodeId, daemons }: PictureNode): readonly Alarm[] {
+function daemonAlarms({ nodeId, daemons }: SnapshotNode): readonly Alarm[] {
   return daemons
     .filter(({ name, state }) => state === 'down' && !CALL_PATH.includes(name))
     .map(({ name, sinceWallMs }) =>
@@ -231,24 +248,24 @@ function ofDaemons({ nodeId, daemons }: PictureNode): readonly Alarm[] {
     );
 }
 
-function ofSilent({ nodeId, role, seenWallMs }: PictureNode, isUnseen: boolean): Alarm {
+function silentNodeAlarm({ nodeId, role, seenWallMs }: SnapshotNode, isPanelOnly: boolean): Alarm {
   if (role === 'witness') return alarm('voterSilent', 'warning', { node: nodeId });
-  return isUnseen
+  return isPanelOnly
     ? alarm('panelAway', 'warning', { node: nodeId })
     : alarm('nodeSilent', 'critical', { node: nodeId }, seenWallMs);
 }
 
-function ofNode(node: PictureNode, isUnseen: boolean, nowWallMs: number): readonly Alarm[] {
+function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number): readonly Alarm[] {
   const { nodeId, state } = node;
   if (state === 'voter') return [];
-  if (state === 'silent') return [ofSilent(node, isUnseen)];
+  if (state === 'silent') return [silentNodeAlarm(node, isPanelOnly)];
   return [
-    ...ofCallPath(node),
-    ...ofDaemons(node),
-    ...ofPair(node, nowWallMs),
-    ...ofHeartbeat(node),
-    ...ofStanding(node, nowWallMs),
-    ...ofMachine(node, nowWallMs),
+    ...callPathAlarms(node),
+    ...daemonAlarms(node),
+    ...pairAlarms(node, nowWallMs),
+    ...heartbeatAlarms(node),
+    ...siteRoleAlarms(node, nowWallMs),
+    ...hostAlarms(node, nowWallMs),
     ...(node.isOverloaded ? [alarm('overloaded', 'critical', { node: nodeId })] : []),
     ...(node.isDraining ? [alarm('draining', 'warning', { node: nodeId })] : []),
     ...(node.routingRefused === null
@@ -258,13 +275,16 @@ function ofNode(node: PictureNode, isUnseen: boolean, nowWallMs: number): readon
   ];
 }
 
-function ofAddress({ home, holder, address }: PictureAddress): readonly Alarm[] {
+function addressAlarms({ home, holder, address }: SnapshotAddress): readonly Alarm[] {
   if (holder === null) return [alarm('addressUnheld', 'critical', { address, home })];
   return holder === home ? [] : [alarm('addressAway', 'warning', { address, home, holder })];
 }
 
-/** Somebody has ordered a planned move, and has seen what came of it, unless calls were lost. */
-function ofTakeovers(takeovers: readonly PictureTakeover[], nowWallMs: number): readonly Alarm[] {
+/**
+ * Returns alarms for recent takeovers. A planned move raises none unless it lost calls, because the operator has
+ * already seen its result.
+ */
+function takeoverAlarms(takeovers: readonly SnapshotTakeover[], nowWallMs: number): readonly Alarm[] {
   return takeovers
     .filter(({ atWallMs }) => nowWallMs - atWallMs < TAKEOVER_MS_SHOWN)
     .filter(({ isPlanned, lost }) => !isPlanned || lost > 0)
@@ -274,8 +294,11 @@ function ofTakeovers(takeovers: readonly PictureTakeover[], nowWallMs: number): 
     });
 }
 
-/** One alarm a trunk, whatever number of nodes it does not answer; when all are down, those alone that say why. */
-function ofTrunks(trunks: readonly PictureTrunk[]): readonly Alarm[] {
+/**
+ * Returns one alarm per failed trunk, however many nodes are affected. If all trunks are down, a single alarm replaces
+ * them, and only certificate alarms are kept because they give the cause.
+ */
+function trunkAlarms(trunks: readonly SnapshotTrunk[]): readonly Alarm[] {
   const down = trunks.filter(({ isUp }) => isUp === false);
   const ids = [...new Set(down.map(({ trunkId }) => trunkId))];
   const isCutOff = down.length > 0 && down.length === trunks.length;
@@ -292,14 +315,17 @@ function ofTrunks(trunks: readonly PictureTrunk[]): readonly Alarm[] {
     : each;
 }
 
-/** The carrier brings no call to that address. While it does not answer at all, that is the trouble. */
-function ofRegistrations(trunks: readonly PictureTrunk[], nowWallMs: number): readonly Alarm[] {
+/**
+ * Returns alarms for failed trunk registrations; the carrier sends no calls to an unregistered address. Trunks that are
+ * down have their own alarm and are skipped.
+ */
+function registrationAlarms(trunks: readonly SnapshotTrunk[], nowWallMs: number): readonly Alarm[] {
   return trunks
     .filter(({ isUp }) => isUp !== false)
     .flatMap(({ trunkId, registrations }) =>
       registrations
         .filter(({ isRegistered, lastStatus }) => !isRegistered && lastStatus !== 0)
-        .filter(({ sinceWallMs }) => hasLasted(sinceWallMs, nowWallMs, UNREGISTERED_MS_MIN))
+        .filter(({ sinceWallMs }) => hasLasted(sinceWallMs, nowWallMs, UNREGISTERED_GRACE_MS))
         .map(({ home, lastStatus }) =>
           alarm('trunkUnregistered', 'critical', {
             trunk: trunkId,
@@ -310,15 +336,18 @@ function ofRegistrations(trunks: readonly PictureTrunk[], nowWallMs: number): re
     );
 }
 
-/** Of callers who hear busy, nobody in the house knows. Both nodes count the lines of both. */
-function ofLines(trunks: readonly PictureTrunk[], nowWallMs: number): readonly Alarm[] {
+/**
+ * Returns one alarm per full trunk, since staff cannot otherwise tell that callers get a busy tone. Both nodes report
+ * the pair's combined line usage.
+ */
+function trunkCapacityAlarms(trunks: readonly SnapshotTrunk[], nowWallMs: number): readonly Alarm[] {
   const full = trunks.flatMap(({ trunkId, fullSinceWallMs: since }) =>
-    since !== null && hasLasted(since, nowWallMs, FULL_MS_MIN) ? [[trunkId, since] as const] : [],
+    since !== null && hasLasted(since, nowWallMs, TRUNK_FULL_GRACE_MS) ? [[trunkId, since] as const] : [],
   );
   return [...new Map(full)].map(([trunk, since]) => alarm('trunkFull', 'warning', { trunk }, since));
 }
 
-function ofEmergencies({
+function emergencyAlarms({
   nodes,
   calls,
   seats,
@@ -332,11 +361,10 @@ function ofEmergencies({
       hasLasted(emergency.sinceWallMs, nowWallMs, EMERGENCY_MS_MAX),
   );
   const since = waiting.map(({ emergency }) => emergency?.sinceWallMs ?? nowWallMs);
-  // Without call control of the house nobody knows who is logged in.
+  // Agent logins are unknown unless call control at the primary site is reachable.
   const isKnown = nodes.some(({ place, isControlReachable }) => place === 'site' && isControlReachable);
   const unstaffed = emergencyDepartmentIds.filter(
-    (id) =>
-      !seats.some(({ callTakerId, departmentIds }) => callTakerId !== null && departmentIds.includes(id)),
+    (id) => !seats.some(({ agentId, departmentIds }) => agentId !== null && departmentIds.includes(id)),
   );
   return [
     ...(waiting.length > 0 ? [alarm('emergencyWaits', 'critical', {}, Math.min(...since))] : []),
@@ -346,11 +374,12 @@ function ofEmergencies({
   ];
 }
 
-/** Of people who have logged in, and wait for calls that cannot come. */
-function ofPhones({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): readonly Alarm[] {
-  const staffed = seats.filter(({ callTakerId, isLeaving }) => callTakerId !== null && !isLeaving);
+/** Returns an alarm for logged-in agents whose phones are unreachable and so cannot receive calls. */
+function phoneAlarms({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): readonly Alarm[] {
+  const staffed = seats.filter(({ agentId, isLeaving }) => agentId !== null && !isLeaving);
   const away = staffed.filter(
-    ({ awaySinceWallMs }) => awaySinceWallMs !== null && hasLasted(awaySinceWallMs, nowWallMs, AWAY_MS_MIN),
+    ({ awaySinceWallMs }) =>
+      awaySinceWallMs !== null && hasLasted(awaySinceWallMs, nowWallMs, PHONE_UNREACHABLE_GRACE_MS),
   );
   if (away.length === 0) return [];
   const isCutOff = (id: string): boolean => {
@@ -362,8 +391,11 @@ function ofPhones({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): rea
   return [{ ...alarm('phonesAway', isCritical ? 'critical' : 'warning', params), alarmId: 'phonesAway' }];
 }
 
-/** Until somebody has said under Calls that he takes care of it. The number is not for everybody who sees the alarm. */
-function ofUnreached(calls: readonly PictureCall[]): readonly Alarm[] {
+/**
+ * Returns an alarm for emergencies whose callback failed, until a user takes responsibility on the Calls page. It omits
+ * the caller's number, which not every viewer may see.
+ */
+function unreachedCallerAlarms(calls: readonly SnapshotCall[]): readonly Alarm[] {
   const since = calls
     .filter(({ callback }) => callback === 'givenUp')
     .map(({ openedWallMs }) => openedWallMs);
@@ -372,25 +404,25 @@ function ofUnreached(calls: readonly PictureCall[]): readonly Alarm[] {
 
 export function decideAlarms(input: AlarmInput): readonly Alarm[] {
   const { nodes, addresses, takeovers, trunks, tests, calls, nowWallMs } = input;
-  const unseen = findUnseen(nodes);
-  const [house, drSite] = [findSilentPlace(nodes, 'site'), findSilentPlace(nodes, 'dr')];
-  const told = new Set([...house, ...drSite].map(({ nodeId }) => nodeId));
-  const others = nodes.filter(({ nodeId }) => !told.has(nodeId));
+  const nodeWithoutPanel = findNodeWithoutPanel(nodes);
+  const [primarySite, drSite] = [findSilentLocation(nodes, 'site'), findSilentLocation(nodes, 'dr')];
+  const covered = new Set([...primarySite, ...drSite].map(({ nodeId }) => nodeId));
+  const others = nodes.filter(({ nodeId }) => !covered.has(nodeId));
   const all = [
-    ...ofHouse(house),
-    ...ofEmergencies(input),
-    ...ofUnreached(calls),
-    ...ofPhones(input),
-    ...addresses.filter(({ home }) => !told.has(home)).flatMap(ofAddress),
-    ...others.flatMap((node) => ofNode(node, node === unseen, nowWallMs)),
-    ...others.flatMap((node) => ofClock(node, input.node)),
+    ...primarySiteAlarms(primarySite),
+    ...emergencyAlarms(input),
+    ...unreachedCallerAlarms(calls),
+    ...phoneAlarms(input),
+    ...addresses.filter(({ home }) => !covered.has(home)).flatMap(addressAlarms),
+    ...others.flatMap((node) => nodeAlarms(node, node === nodeWithoutPanel, nowWallMs)),
+    ...others.flatMap((node) => clockAlarms(node, input.node)),
     ...drSite.map(({ nodeId, seenWallMs }) => alarm('drSilent', 'warning', { node: nodeId }, seenWallMs)),
-    ...ofTakeovers(takeovers, nowWallMs),
-    ...ofStore(nodes, nowWallMs),
-    ...ofTrunks(trunks),
-    ...ofRegistrations(trunks, nowWallMs),
-    ...ofLines(trunks, nowWallMs),
-    ...ofTests(tests),
+    ...takeoverAlarms(takeovers, nowWallMs),
+    ...storeAlarms(nodes, nowWallMs),
+    ...trunkAlarms(trunks),
+    ...registrationAlarms(trunks, nowWallMs),
+    ...trunkCapacityAlarms(trunks, nowWallMs),
+    ...testCallAlarms(tests),
   ];
   return [
     ...all.filter((one) => one.severity === 'critical'),

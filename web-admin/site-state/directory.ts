@@ -1,4 +1,7 @@
-/** What the site has, as call control knows it: names for the ids of everything else. */
+/**
+ * Schema of the site directory from call control: the departments, seats, agents and trunks, with display names for
+ * their IDs.
+ */
 import Type, { type Static } from 'typebox';
 import { frozen } from '../http/endpoint.js';
 
@@ -26,7 +29,7 @@ export const DirectoryView = frozen(
         revision,
       }),
     ),
-    callTakers: Type.Array(
+    agents: Type.Array(
       Type.Object({
         id: Type.String(),
         name: Type.String(),

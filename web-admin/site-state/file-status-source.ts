@@ -1,4 +1,6 @@
-/** The node's report in a file on tmpfs, which its writer replaces as a whole (write, then rename). */
+/**
+ * Reads the node's status report from a file on tmpfs. The writer replaces the file atomically (write, then rename).
+ */
 import { open } from 'node:fs/promises';
 import type { Clock } from '../../cluster/base/clock.js';
 import {
@@ -8,7 +10,7 @@ import {
   type StatusSourcePort,
 } from './status-source.js';
 
-/** More than any report; a panel must not be filled up by what it reads. */
+/** Larger than any real report. Bounds the memory that a corrupt file can consume. */
 const REPORT_BYTES_MAX = 256 * 1024;
 
 interface ReportFile {
@@ -41,11 +43,11 @@ export class FileStatusSource implements StatusSourcePort {
     try {
       file = await readReportFile(this.#path);
     } catch {
-      // Not there yet, or not to be read: for the reader of the page both mean that there is no report.
+      // A missing file and an unreadable one both mean that there is no report.
       return { state: 'absent' };
     }
     const reportedAtMs = file.writtenAtMs;
-    // In both directions: a wall clock that was set back must not keep an old report fresh for hours.
+    // Use the absolute difference, so that setting the wall clock back cannot keep an old report fresh for hours.
     const ageMs = Math.abs(this.#clock.wallMs() - reportedAtMs);
     if (ageMs > REPORT_AGE_MS_MAX) return { state: 'stale', reportedAtMs };
     try {

@@ -1,44 +1,43 @@
 /**
- * What wears out on a machine without anybody's doing: the disk, and certificates, as whoever connects is shown them.
- * Looked at seldom; never rejects.
+ * Monitors disk usage and the expiry of the certificates that clients are served. Polls infrequently and never rejects.
  */
 import { statfs } from 'node:fs/promises';
 import { connect } from 'node:tls';
 import type { Clock } from '../../cluster/base/clock.js';
 
-export interface MachineFacts {
-  /** Of the data folder, as df(1) has it. */
+export interface MachineStatus {
+  /** Usage of the data folder's file system, as df(1) reports it. */
   readonly disk: { readonly usedPercent: number; readonly freeBytes: number } | null;
-  /** Those that did not answer are not in it. */
+  /** Ports that did not respond are omitted. */
   readonly certificates: readonly { readonly of: 'panel' | 'phones'; readonly expiresWallMs: number }[];
 }
 
-export interface MachineWatchOptions {
+export interface MachineMonitorOptions {
   readonly dataFolder: string;
-  /** Of the node: not all listen on loopback. */
+  /** The node's address, because not every service listens on loopback. */
   readonly address: string;
   readonly ports: { readonly panel: number; readonly phones: number };
   readonly clock: Clock;
 }
 
-const LOOK_EVERY_MS = 60_000;
-/** Until all processes of a node that has just started answer. */
-const LOOK_SOON_MS = 5000;
-const ANSWER_MS_MAX = 2000;
-const NOTHING: MachineFacts = { disk: null, certificates: [] };
+const POLL_INTERVAL_MS = 60_000;
+/** Poll interval after start-up, until both TLS ports respond. */
+const STARTUP_POLL_INTERVAL_MS = 5000;
+const CONNECT_TIMEOUT_MS = 2000;
+const NOTHING: MachineStatus = { disk: null, certificates: [] };
 
-async function readDisk(folder: string): Promise<MachineFacts['disk']> {
+async function readDisk(folder: string): Promise<MachineStatus['disk']> {
   const { bsize, blocks, bfree, bavail } = await statfs(folder);
-  // Of what a service may use, not of what is kept for root.
+  // Exclude the blocks reserved for root, which services cannot use.
   const used = blocks - bfree;
   return { usedPercent: Math.ceil((100 * used) / (used + bavail)), freeBytes: bavail * bsize };
 }
 
-/** @returns undefined when nobody answers, or not with TLS */
+/** Returns the expiry of the certificate served on a port, or undefined if the TLS connection fails. */
 function readExpiry(host: string, port: number): Promise<number | undefined> {
   return new Promise((resolve) => {
-    // Whether it can be believed is for others to say: here it counts until when.
-    const socket = connect({ host, port, rejectUnauthorized: false, timeout: ANSWER_MS_MAX });
+    // Only the expiry date matters here, so the certificate is not validated.
+    const socket = connect({ host, port, rejectUnauthorized: false, timeout: CONNECT_TIMEOUT_MS });
     const end = (expiresWallMs?: number): void => {
       socket.destroy();
       resolve(expiresWallMs);
@@ -54,28 +53,28 @@ function readExpiry(host: string, port: number): Promise<number | undefined> {
   });
 }
 
-export class MachineWatch {
-  readonly #options: MachineWatchOptions;
+export class MachineMonitor {
+  readonly #options: MachineMonitorOptions;
   #facts = NOTHING;
   #isStopped = false;
 
-  constructor(options: MachineWatchOptions) {
+  constructor(options: MachineMonitorOptions) {
     this.#options = options;
   }
 
-  get facts(): MachineFacts {
+  get facts(): MachineStatus {
     return this.#facts;
   }
 
   start(): void {
-    void this.#follow();
+    void this.#pollLoop();
   }
 
   stop(): void {
     this.#isStopped = true;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const { dataFolder, address, ports } = this.#options;
     const [disk, ...expiries] = await Promise.all([
       readDisk(dataFolder).catch(() => null),
@@ -89,11 +88,11 @@ export class MachineWatch {
     this.#facts = { disk, certificates };
   }
 
-  async #follow(): Promise<void> {
+  async #pollLoop(): Promise<void> {
     while (!this.#isStopped) {
-      await this.look();
+      await this.poll();
       const isWhole = this.#facts.certificates.length === 2;
-      await this.#options.clock.sleep(isWhole ? LOOK_EVERY_MS : LOOK_SOON_MS);
+      await this.#options.clock.sleep(isWhole ? POLL_INTERVAL_MS : STARTUP_POLL_INTERVAL_MS);
     }
   }
 }

@@ -1,29 +1,29 @@
 /**
- * The panels of the other nodes over HTTPS. Each is known by its certificate, and it knows us by a token that we sign:
- * both keys come from the store, where each panel has put its own.
+ * HTTPS client for the panels of the other nodes. Each peer is authenticated by its pinned certificate, and
+ * authenticates this node by a signed token. Every panel publishes its certificate and token key in the store.
  */
 import { X509Certificate } from 'node:crypto';
 import { Agent, request, type AgentOptions, type RequestOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
-import type { SiteDocument } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import { OperatingError } from '../../cluster/base/errors.js';
 import { panelErrors } from '../errors.js';
-import type { IdentityBook } from '../auth/identity-cache.js';
+import type { IdentityCache } from '../auth/identity-cache.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
 import type { PeersPort } from './live-monitor.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 
 export interface HttpsPeersOptions {
-  readonly site: SiteDocument;
-  readonly book: Pick<IdentityBook, 'findNode'>;
+  readonly site: SiteConfig;
+  readonly book: Pick<IdentityCache, 'findNode'>;
   readonly tokens: Pick<SessionTokens, 'issuePeer'>;
 }
 
-/** Together with the miss that is forgiven: how long a dead node is shown as it was. */
-const SNAPSHOT_MS_MAX = 1000;
-const ORDER_MS_MAX = 12_000;
-const ANSWER_BYTES_MAX = 8 * 1024 * 1024;
+/** Together with the one tolerated miss, this determines how long a failed node is still shown as up. */
+const SNAPSHOT_TIMEOUT_MS = 1000;
+const COMMAND_TIMEOUT_MS = 12_000;
+const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
 
 interface PeerRequest {
   readonly nodeId: string;
@@ -36,21 +36,21 @@ interface PeerRequest {
 const UNAUTHORIZED = 401;
 
 function refusalOf(text: string, status: number): Error {
-  // Of us, not of the person who asks here: it has not read our key yet.
+  // A 401 concerns this node, not the user: the peer has not read this node's key yet.
   if (status === UNAUTHORIZED) return new Error('it does not know the panel of this node yet');
   const { error } = JSON.parse(text) as { error?: ConstructorParameters<typeof OperatingError>[0] };
   return error === undefined ? new Error(`the panel answered ${String(status)}`) : new OperatingError(error);
 }
 
 /**
- * Speaks to whoever shows this very certificate. Who has issued it, for which names and until when counts for browsers: a
- * certificate of the hospital's authority comes without that authority, and one that has ended must not part the nodes.
+ * An HTTPS agent that accepts exactly one certificate. Issuer, names and expiry are ignored: a certificate from the
+ * hospital's CA comes without that CA, and an expired one must not disconnect the nodes.
  */
 class PinnedAgent extends Agent {
   readonly #fingerprint: string;
 
   constructor(certificate: string, options: AgentOptions) {
-    // A session that is taken up again shows no certificate.
+    // Disable session resumption, because a resumed TLS session presents no certificate.
     super({ ...options, rejectUnauthorized: false, maxCachedSessions: 0 });
     this.#fingerprint = new X509Certificate(certificate).fingerprint256;
   }
@@ -61,7 +61,7 @@ class PinnedAgent extends Agent {
   ): Duplex | null | undefined {
     const socket = super.createConnection(options, callback);
     if (!(socket instanceof TLSSocket)) throw new TypeError('the panels speak TLS');
-    // Before anything of a request is sent, as with the checks that Node.js makes itself.
+    // This runs before any request data is sent, like Node.js's own certificate checks.
     socket.once('secureConnect', () => {
       if (socket.getPeerX509Certificate()?.fingerprint256 !== this.#fingerprint)
         socket.destroy(new Error('its certificate is not the one that it has made known'));
@@ -80,29 +80,34 @@ export class HttpsPeers implements PeersPort {
 
   async snapshot(nodeId: string): Promise<NodeSnapshot> {
     const path = '/api/peer/snapshot';
-    return (await this.#ask({ nodeId, method: 'GET', path, timeoutMs: SNAPSHOT_MS_MAX })) as NodeSnapshot;
+    return (await this.#request({
+      nodeId,
+      method: 'GET',
+      path,
+      timeoutMs: SNAPSHOT_TIMEOUT_MS,
+    })) as NodeSnapshot;
   }
 
-  async order(
+  async command(
     nodeId: string,
     service: 'calls' | 'node',
     method: string,
     params: Readonly<Record<string, unknown>>,
   ): Promise<unknown> {
     const body = { service, method, params };
-    const answer = await this.#ask({
+    const answer = await this.#request({
       nodeId,
       method: 'POST',
       path: '/api/peer/order',
       body,
-      timeoutMs: ORDER_MS_MAX,
+      timeoutMs: COMMAND_TIMEOUT_MS,
     });
     return (answer as { result: unknown }).result;
   }
 
   async recording(nodeId: string, sha256: string): Promise<Buffer> {
     const path = `/api/peer/recordings/${sha256}`;
-    const answer = await this.#ask({ nodeId, method: 'GET', path, timeoutMs: ORDER_MS_MAX });
+    const answer = await this.#request({ nodeId, method: 'GET', path, timeoutMs: COMMAND_TIMEOUT_MS });
     return Buffer.from((answer as { base64: string }).base64, 'base64');
   }
 
@@ -110,29 +115,34 @@ export class HttpsPeers implements PeersPort {
     for (const { agent } of this.#agents.values()) agent.destroy();
   }
 
-  async #ask(asked: PeerRequest): Promise<unknown> {
+  async #request(peerRequest: PeerRequest): Promise<unknown> {
     const { site, tokens } = this.#options;
-    const host = site.nodes.find(({ id }) => id === asked.nodeId)?.address;
-    const agent = this.#agentFor(asked.nodeId);
+    const host = site.nodes.find(({ id }) => id === peerRequest.nodeId)?.address;
+    const agent = this.#agentFor(peerRequest.nodeId);
     if (host === undefined || agent === undefined)
-      throw panelErrors.PANEL_NODE_AWAY({ node: asked.nodeId, problem: 'it has not made itself known yet' });
+      throw panelErrors.PANEL_NODE_AWAY({
+        node: peerRequest.nodeId,
+        problem: 'it has not made itself known yet',
+      });
     const token = await tokens.issuePeer();
-    const text = asked.body === undefined ? undefined : JSON.stringify(asked.body);
+    const text = peerRequest.body === undefined ? undefined : JSON.stringify(peerRequest.body);
     return new Promise((resolve, reject) => {
       const fail = (error: Error): void => {
         const isOurs = error instanceof OperatingError;
         reject(
-          isOurs ? error : panelErrors.PANEL_NODE_AWAY({ node: asked.nodeId, problem: error.message }, error),
+          isOurs
+            ? error
+            : panelErrors.PANEL_NODE_AWAY({ node: peerRequest.nodeId, problem: error.message }, error),
         );
       };
       const outgoing = request(
         {
           host,
           port: site.ports.panel,
-          path: asked.path,
-          method: asked.method,
+          path: peerRequest.path,
+          method: peerRequest.method,
           agent,
-          signal: AbortSignal.timeout(asked.timeoutMs),
+          signal: AbortSignal.timeout(peerRequest.timeoutMs),
           headers: {
             authorization: `Bearer ${token}`,
             'x-wardline': '1',
@@ -147,7 +157,7 @@ export class HttpsPeers implements PeersPort {
           response.on('error', fail);
           response.on('data', (chunk: string) => {
             answered += chunk;
-            if (answered.length > ANSWER_BYTES_MAX) response.destroy(new Error('its answer is too long'));
+            if (answered.length > RESPONSE_BYTES_MAX) response.destroy(new Error('its answer is too long'));
           });
           response.on('end', () => {
             try {
@@ -170,7 +180,11 @@ export class HttpsPeers implements PeersPort {
     const known = this.#agents.get(nodeId);
     if (known?.certificate === certificate) return known.agent;
     known?.agent.destroy();
-    const agent = new PinnedAgent(certificate, { keepAlive: true, maxSockets: 4, timeout: ORDER_MS_MAX });
+    const agent = new PinnedAgent(certificate, {
+      keepAlive: true,
+      maxSockets: 4,
+      timeout: COMMAND_TIMEOUT_MS,
+    });
     this.#agents.set(nodeId, { certificate, agent });
     return agent;
   }

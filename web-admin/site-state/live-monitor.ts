@@ -1,13 +1,13 @@
 /**
- * Follows this node's call control and report, and the panels of the other nodes. Nothing that it asks can slow a call:
- * one question at a time, each with a deadline, seldom while nobody looks.
+ * Polls this node's call control and status report, and the panels of the other nodes. Polling cannot slow down calls:
+ * each node gets one request at a time, with a deadline, and less often while no page is open.
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
-import type { SiteDocument } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
-import { callerScopeOf, isWallBoard, SITS_AT_SEATS } from '../auth/model/roles.js';
-import type { IdentityBook } from '../auth/identity-cache.js';
+import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
+import type { IdentityCache } from '../auth/identity-cache.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from './directory.js';
@@ -15,17 +15,20 @@ import { findOwnSeat } from './model/own-seat.js';
 import {
   approvalsFor,
   describeSite,
-  pictureFor,
-  withoutPeople,
+  snapshotFor,
+  withoutStaff,
   type SeenNode,
 } from './build-site-snapshot.js';
-import type { MachineWatch } from './host-facts.js';
+import type { MachineMonitor } from './host-facts.js';
 import type { ControlSnapshot, NodeSnapshot } from './node-snapshot.js';
-import type { LivePicture } from './site-snapshot.js';
+import type { SiteSnapshot } from './site-snapshot.js';
 
-/** The orders and questions of this node's processes. */
-export interface OrdersPort {
-  /** @throws the process's OperatingError, RPC_UNREACHABLE, RPC_NO_ANSWER */
+/** Sends commands and queries to this node's processes. */
+export interface CommandsPort {
+  /**
+   * Calls an RPC method of a local process.
+   * @throws The process's OperatingError, RPC_UNREACHABLE or RPC_NO_ANSWER.
+   */
   ask(
     service: 'calls' | 'node',
     method: string,
@@ -33,73 +36,73 @@ export interface OrdersPort {
   ): Promise<unknown>;
 }
 
-/** The panels of the other nodes. */
+/** Client for the panels of the other nodes. */
 export interface PeersPort {
-  /** Rejects when the panel does not answer, or is not the one that it should be. */
+  /** Fetches a node's snapshot. Rejects if its panel does not respond or fails authentication. */
   snapshot(nodeId: string): Promise<NodeSnapshot>;
-  order(
+  command(
     nodeId: string,
     service: 'calls' | 'node',
     method: string,
     params: Readonly<Record<string, unknown>>,
   ): Promise<unknown>;
-  /** What callers hear in place of a prompt. Rejects when the panel does not answer, or does not have it. */
+  /** Fetches a custom prompt recording. Rejects if the panel does not respond or does not have it. */
   recording(nodeId: string, sha256: string): Promise<Buffer>;
 }
 
-export interface LiveWatchOptions {
-  readonly site: SiteDocument;
+export interface LiveMonitorOptions {
+  readonly site: SiteConfig;
   readonly node: string;
-  readonly orders: OrdersPort;
+  readonly orders: CommandsPort;
   readonly peers: PeersPort;
   readonly status: StatusSourcePort;
-  readonly book: IdentityBook;
+  readonly book: IdentityCache;
   readonly prompts: Pick<PromptsPort, 'awaited'>;
-  readonly machine: Pick<MachineWatch, 'facts'>;
+  readonly machine: Pick<MachineMonitor, 'facts'>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const WATCHED_MS = 300;
-const UNWATCHED_MS = 2000;
-/** Many who ask at once are answered with one picture. */
-const SAME_PICTURE_MS = 100;
-const DIRECTORY_MS = 5000;
-/** A panel that misses one question has only been slow. */
+const ACTIVE_POLL_INTERVAL_MS = 300;
+const IDLE_POLL_INTERVAL_MS = 2000;
+/** Requests within this interval share one snapshot. */
+const SNAPSHOT_CACHE_MS = 100;
+const DIRECTORY_INTERVAL_MS = 5000;
+/** A single missed poll only means that the panel was slow. */
 const MISSES_MAX = 2;
 
 const NO_DIRECTORY: Directory = {
   departments: [],
   seats: [],
-  callTakers: [],
+  agents: [],
   trunks: [],
   reasons: [],
   dispositions: [],
 };
 
-export class LiveWatch {
-  readonly #options: LiveWatchOptions;
+export class LiveMonitor {
+  readonly #options: LiveMonitorOptions;
   readonly #seen = new Map<string, SeenNode>();
   readonly #misses = new Map<string, number>();
-  readonly #listeners = new Set<(picture: LivePicture) => void>();
+  readonly #listeners = new Set<(picture: SiteSnapshot) => void>();
   readonly #timers = new Map<string, Timer>();
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #isStopped = false;
-  /** Undefined: something has changed since. */
-  #made: { readonly picture: LivePicture; readonly atMs: number } | undefined;
-  /** As they were last shown: each picture says since when phones are away. */
-  #seats: LivePicture['seats'] = [];
+  /** The cached snapshot; undefined if its inputs have changed. */
+  #cached: { readonly picture: SiteSnapshot; readonly atMs: number } | undefined;
+  /** The seats of the last snapshot, which carry forward since when each phone has been unreachable. */
+  #seats: SiteSnapshot['seats'] = [];
 
-  constructor(options: LiveWatchOptions) {
+  constructor(options: LiveMonitorOptions) {
     this.#options = options;
   }
 
   start(): void {
     const { site, node } = this.#options;
-    void this.#follow(node, () => this.snapshot());
+    void this.#pollLoop(node, () => this.snapshot());
     for (const { id, role } of site.nodes)
-      if (id !== node && role === 'full') void this.#follow(id, () => this.#options.peers.snapshot(id));
+      if (id !== node && role === 'full') void this.#pollLoop(id, () => this.#options.peers.snapshot(id));
   }
 
   stop(): void {
@@ -111,14 +114,14 @@ export class LiveWatch {
     return this.#directory;
   }
 
-  picture(): LivePicture {
+  picture(): SiteSnapshot {
     const atMs = this.#options.clock.monotonicMs();
-    if (this.#made === undefined || atMs - this.#made.atMs >= SAME_PICTURE_MS)
-      this.#made = { picture: this.#describe(), atMs };
-    return this.#made.picture;
+    if (this.#cached === undefined || atMs - this.#cached.atMs >= SNAPSHOT_CACHE_MS)
+      this.#cached = { picture: this.#describe(), atMs };
+    return this.#cached.picture;
   }
 
-  #describe(): LivePicture {
+  #describe(): SiteSnapshot {
     const { site, node, clock, book } = this.#options;
     const { departments, trunks } = this.#directory;
     const lines = trunks.reduce((sum, { callsMax }) => sum + callsMax, 0);
@@ -139,26 +142,30 @@ export class LiveWatch {
     return picture;
   }
 
-  /** What an account may see of it. */
-  pictureOf(account: AccountRecord, picture = this.picture()): LivePicture {
-    // Whoever gives duties to people could give himself a seat, and see who talks there.
-    const maySit = SITS_AT_SEATS.some((role) => account.roles.includes(role));
+  /** Returns the part of the snapshot that an account may see. */
+  snapshotOf(account: AccountRecord, picture = this.picture()): SiteSnapshot {
+    // Require an agent role. Otherwise a user who manages agents could link the own account to a seat and see its
+    // callers.
+    const maySit = AGENT_ROLES.some((role) => account.roles.includes(role));
     const seat = maySit ? findOwnSeat(this.#directory, picture, account.name) : undefined;
-    const seen = pictureFor(picture, callerScopeOf(account), this.#directory, seat?.seatId);
-    if (isWallBoard(account.roles)) return withoutPeople(seen);
+    const seen = snapshotFor(picture, callerScopeOf(account), this.#directory, seat?.seatId);
+    if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(picture, account);
-    // The same object is written out once for all who see the same (json-text.ts).
+    // Reuse the object where possible, so that it is serialised only once for all such clients (json-text.ts).
     return approvals.length === seen.approvals.length ? seen : { ...seen, approvals };
   }
 
-  /** @returns how to stop listening */
-  onChange(listener: (picture: LivePicture) => void): () => void {
+  /**
+   * Subscribes to snapshot updates.
+   * @returns A function that unsubscribes.
+   */
+  onChange(listener: (picture: SiteSnapshot) => void): () => void {
     this.#listeners.add(listener);
-    if (this.#listeners.size === 1) this.#hurry();
+    if (this.#listeners.size === 1) this.#pollNow();
     return () => this.#listeners.delete(listener);
   }
 
-  /** This node alone. Never rejects. */
+  /** Returns the snapshot of this node only. Never rejects. */
   async snapshot(): Promise<NodeSnapshot> {
     const { node, status, book, prompts, machine, clock } = this.#options;
     const [report, control] = await Promise.all([status.read(), this.#findControl()]);
@@ -179,15 +186,18 @@ export class LiveWatch {
     const { orders, clock } = this.#options;
     try {
       const picture = (await orders.ask('calls', 'picture')) as ControlSnapshot;
-      if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_MS) await this.#readDirectory();
+      if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
       return picture;
     } catch {
-      // It is restarting or gone: the picture says so, and the log of the node service why.
+      // Call control is restarting or down. The snapshot shows that, and the node service logs the reason.
       return null;
     }
   }
 
-  /** Somebody has changed it by this panel. Never rejects: what he has saved is saved, whether it is read again now or soon. */
+  /**
+   * Reloads the directory after a change made through this panel. Never rejects: the change is already saved, and a
+   * failed reload is retried at the next poll.
+   */
   async refreshDirectory(): Promise<void> {
     try {
       await this.#readDirectory();
@@ -202,37 +212,37 @@ export class LiveWatch {
 
   async #readDirectory(): Promise<void> {
     const { orders, clock } = this.#options;
-    // Of another release it may lack some.
+    // Call control of another release may omit some fields.
     this.#directory = { ...NO_DIRECTORY, ...((await orders.ask('calls', 'directory')) as Directory) };
     this.#directoryAtMs = clock.monotonicMs();
-    this.#made = undefined;
+    this.#cached = undefined;
   }
 
-  async #follow(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
-    await this.#look(id, ask);
+  async #pollLoop(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
+    await this.#poll(id, ask);
     if (this.#isStopped) return;
-    const delayMs = this.#listeners.size > 0 ? WATCHED_MS : UNWATCHED_MS;
+    const delayMs = this.#listeners.size > 0 ? ACTIVE_POLL_INTERVAL_MS : IDLE_POLL_INTERVAL_MS;
     this.#timers.set(
       id,
       this.#options.clock.schedule(delayMs, () => {
-        // What is under way has no timer, and is not begun a second time.
+        // A poll in progress has no timer, so it cannot be started twice.
         this.#timers.delete(id);
-        void this.#follow(id, ask);
+        void this.#pollLoop(id, ask);
       }),
     );
   }
 
-  async #look(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
+  async #poll(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
     const { clock, book } = this.#options;
     try {
       const snapshot = await ask();
       this.#seen.set(id, { snapshot, seenWallMs: clock.wallMs(), isAnswering: true });
       this.#misses.set(id, 0);
-      if (id !== this.#options.node) book.learn(snapshot);
+      if (id !== this.#options.node) book.merge(snapshot);
     } catch (error) {
       this.#noteMiss(id, error);
     }
-    this.#tell();
+    this.#publish();
   }
 
   #noteMiss(id: string, error: unknown): void {
@@ -245,21 +255,21 @@ export class LiveWatch {
     if (before !== undefined) this.#seen.set(id, { ...before, isAnswering: false });
   }
 
-  #tell(): void {
-    this.#made = undefined;
+  #publish(): void {
+    this.#cached = undefined;
     if (this.#listeners.size === 0) return;
     const picture = this.picture();
     for (const listener of this.#listeners) listener(picture);
   }
 
-  /** Somebody looks now: what waits for its slow turn is asked at once. */
-  #hurry(): void {
+  /** Runs the scheduled slow polls immediately, because a page has just connected. */
+  #pollNow(): void {
     const { node, peers } = this.#options;
     const waiting = [...this.#timers];
     this.#timers.clear();
     for (const [id, timer] of waiting) {
       timer.cancel();
-      void this.#follow(id, id === node ? () => this.snapshot() : () => peers.snapshot(id));
+      void this.#pollLoop(id, id === node ? () => this.snapshot() : () => peers.snapshot(id));
     }
   }
 }

@@ -1,14 +1,17 @@
-/** Orders to the processes of this node, over their admin sockets. */
+/** Sends commands to this node's processes over their admin sockets. */
 import type { Clock } from '../../cluster/base/clock.js';
 import { callRpc } from '../../cluster/base/local-rpc.js';
-import type { OrdersPort } from './live-monitor.js';
+import type { CommandsPort } from './live-monitor.js';
 
-const QUESTION_MS = 800;
-/** A move of an address, the activation of a document. */
-const ORDER_MS = 10_000;
-const QUESTIONS: ReadonlySet<string> = new Set(['picture', 'directory']);
+const QUERY_TIMEOUT_MS = 800;
+/** Timeout for commands such as moving an address or activating a configuration. */
+const COMMAND_TIMEOUT_MS = 10_000;
+const QUERIES: ReadonlySet<string> = new Set(['picture', 'directory']);
 
-export function openLocalOrders(options: { readonly runFolder: string; readonly clock: Clock }): OrdersPort {
+export function openLocalCommands(options: {
+  readonly runFolder: string;
+  readonly clock: Clock;
+}): CommandsPort {
   const { runFolder, clock } = options;
   return {
     ask: (service, method, params = {}) =>
@@ -16,7 +19,7 @@ export function openLocalOrders(options: { readonly runFolder: string; readonly 
         path: `${runFolder}/${service}/admin.sock`,
         method,
         params,
-        deadlineMs: QUESTIONS.has(method) ? QUESTION_MS : ORDER_MS,
+        deadlineMs: QUERIES.has(method) ? QUERY_TIMEOUT_MS : COMMAND_TIMEOUT_MS,
         clock,
       }),
   };

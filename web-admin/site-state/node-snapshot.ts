@@ -1,9 +1,9 @@
-/** One node as its own panel sees it, and how the panels tell each other. */
+/** The snapshot of one node, as its own panel builds it and sends it to the other panels. */
 import type { ApprovalRecord, Revocation } from '../../cluster/store/identity/identity-port.js';
 import type { NodeStatus } from './status-source.js';
-import type { MachineFacts } from './host-facts.js';
+import type { MachineStatus } from './host-facts.js';
 
-/** The answers of call control's admin socket; what is not understood is left out by whoever shows it. */
+/** The `Control*` types describe responses from call control's admin socket. Unknown fields are ignored. */
 export interface ControlParty {
   readonly kind: 'trunk' | 'seat';
   readonly trunkId?: string;
@@ -21,16 +21,16 @@ export interface ControlCall {
     readonly priority: number;
     readonly arrivedWallMs: number;
     readonly trigger?: string;
-    /** Where he waited before a key or a word has moved him. */
+    /** The queue entry before a DTMF digit or keyword moved the call. */
     readonly movedFrom?: object;
   };
   readonly openedWallMs: number;
-  /** Of the queue that it came by, also when somebody has answered it. */
+  /** The department whose queue the call came through; still set after it is answered. */
   readonly departmentId?: string;
-  /** Also when somebody has answered it, and while a patient is called back. */
+  /** Still set after the call is answered, and during a callback to the patient. */
   readonly isEmergency?: boolean;
   readonly ringingSeatIds?: readonly string[];
-  /** Node to whose service address it came; an older release does not say. */
+  /** The home node of the service address that received the call. Absent in older releases. */
   readonly home?: string;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
@@ -39,17 +39,17 @@ export interface ControlCall {
 export interface ControlSeat {
   readonly seatId: string;
   readonly extension: string;
-  readonly callTakerId?: string;
+  readonly agentId?: string;
   readonly state: string;
   readonly reason?: string;
   readonly departmentIds: readonly string[];
   readonly takesEmergencies: boolean;
   readonly isReachable: boolean;
-  /** Logged out once the call is over. Absent: it is of an older release. */
+  /** The agent is logged out when the current call ends. Absent in older releases. */
   readonly isLeaving?: boolean;
-  /** The last call of a queue has no disposition yet. Absent: the same. */
+  /** The last queue call has no disposition yet. Absent in older releases. */
   readonly hasCallToNote?: boolean;
-  /** Whose word about it counts. */
+  /** The node whose state of this seat is authoritative. */
   readonly dispatchNode?: string;
 }
 
@@ -61,25 +61,25 @@ export interface ControlEntry {
   readonly emergency?: {
     readonly sinceWallMs: number;
     readonly trigger: string;
-    readonly isOutsideRung: boolean;
+    readonly isExternalRinging: boolean;
   };
   readonly offer?: { readonly seatIds: readonly string[]; readonly sinceWallMs: number };
   readonly mediaNode?: string;
-  /** Nobody is on the line: he is called back. */
+  /** Present if the entry is a callback request and the caller is not on the line. */
   readonly callback?: {
     readonly number: string;
     readonly trunkId: string;
     readonly reason: 'asked' | 'lost';
-    /** An emergency that was not reached, and is not called any more. */
+    /** The emergency caller could not be reached, and no more attempts are made. */
     readonly isGivenUp?: true;
   };
 }
 
-/** Of a service address that is here, at a carrier that wants it (appliance/call-control/trunks/trunk-registration.ts). */
+/** Registration of a locally held service address with a carrier that requires it (appliance/trunk-registrar.ts). */
 export interface ControlRegistration {
   readonly home: string;
   readonly isRegistered: boolean;
-  /** 0: not tried yet; 408: no answer. */
+  /** SIP status of the last REGISTER; 0 if not attempted yet, 408 if there was no response. */
   readonly lastStatus: number;
   readonly sinceWallMs: number;
 }
@@ -89,19 +89,19 @@ export interface ControlTrunk {
   readonly registrations?: readonly ControlRegistration[];
   readonly isUp?: boolean;
   readonly lastStatus?: number;
-  /** Nothing is sent there: its certificate is not believed. */
+  /** The trunk's certificate is not trusted, so nothing is sent to it. */
   readonly isUntrusted?: boolean;
   readonly sinceWallMs: number;
-  /** Ordinary calls find no line (appliance/call-control/trunks/trunk-capacity.ts). */
+  /** Since when ordinary calls have found no free line (appliance/trunk-lines.ts). */
   readonly fullSinceWallMs?: number;
 }
 
-/** A call over a trunk to an emergency number of the house (appliance/call-control/diagnostics/test-calls.ts). */
+/** A test call over a trunk to one of the hospital's emergency numbers (appliance/test-calls.ts). */
 export interface ControlTest {
   readonly number: string;
   readonly trunkId: string;
   readonly outcome?: string;
-  /** SIP status that ended it. */
+  /** The SIP status that ended the call. */
   readonly status?: number;
   readonly returnedMs?: number;
   readonly atWallMs?: number;
@@ -109,17 +109,19 @@ export interface ControlTest {
   readonly isOverdue?: boolean;
 }
 
-/** Of the last look for what deaths and lost messages leave behind (appliance/call-control/failover/reconciler.ts). */
+/**
+ * Result of the last reconciler check for inconsistencies left by crashes and lost messages (appliance/reconciler.ts).
+ */
 export interface ControlFinding {
   readonly what: string;
   readonly wrong: number;
-  /** Since the start of call control. */
+  /** Repairs since call control started. */
   readonly repaired: number;
-  /** Undefined: not looked yet. */
+  /** When the check last ran; undefined if it has not run yet. */
   readonly atWallMs?: number;
 }
 
-/** What became of the calls of an address that came to the node (appliance/call-control/failover/model/takeover-report.ts). */
+/** Outcome for the calls of an address that this node took over (appliance/takeover-note.ts). */
 export interface ControlTakeover {
   readonly home: string;
   readonly from: string;
@@ -138,17 +140,17 @@ export interface ControlStatus {
   readonly waiting: number;
   readonly seatsReady: number;
   readonly isMediaReachable: boolean;
-  /** Its SIP engine is connected. Absent: it is of an older release. */
-  readonly isEngineThere?: boolean;
-  /** Whether the partner holds what the SIP engine writes down of its calls; null: not known. */
+  /** Whether the SIP engine is connected. Absent in older releases. */
+  readonly isEngineConnected?: boolean;
+  /** Whether the partner has a replica of the SIP engine's dialog state; null if unknown. */
   readonly copies?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
   readonly isDraining?: boolean;
-  /** More ordinary calls come than it can serve. */
+  /** More ordinary calls are arriving than the node can serve. */
   readonly isOverloaded?: boolean;
   readonly reconciled?: readonly ControlFinding[];
-  /** The last one of each address by this node. */
+  /** This node's last takeover of each address. */
   readonly takeovers?: readonly ControlTakeover[];
-  /** Null: a node alone. */
+  /** Null if the node has no partner. */
   readonly partner?: { readonly isLinked: boolean; readonly sinceWallMs: number } | null;
   readonly tests?: readonly ControlTest[];
   readonly routing?: { readonly version: number; readonly refused: number | null };
@@ -173,13 +175,13 @@ export interface NodeSnapshot {
   readonly nodeId: string;
   readonly atWallMs: number;
   readonly report: NodeStatus;
-  /** Null: call control of the node does not answer. */
+  /** Null if the node's call control does not respond. */
   readonly control: ControlSnapshot | null;
-  /** What the panel of the node has decided; the store may not have it. */
+  /** Approvals known to the node's panel, which the store may not have yet. */
   readonly approvals: readonly ApprovalRecord[];
   readonly revocations: readonly Revocation[];
-  /** Recordings that callers of this node do not hear yet. Absent: its panel is of an older release. */
+  /** Custom recordings that this node has not fetched yet. Absent in older releases. */
   readonly promptsAwaited?: readonly string[];
-  /** Absent: the same. */
-  readonly machine?: MachineFacts;
+  /** Absent in older releases. */
+  readonly machine?: MachineStatus;
 }

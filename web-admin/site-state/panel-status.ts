@@ -1,4 +1,4 @@
-/** What the page shows, as one value: made here, shown by status-page.ts, answered by /api/status. Pure. */
+/** Builds the node status that page.ts shows and /api/status returns. Pure. */
 import Type, { type Static } from 'typebox';
 import { frozen, type Frozen } from '../http/endpoint.js';
 import { DaemonView, ServiceAddressView } from './site-snapshot.js';
@@ -34,7 +34,7 @@ export const PanelStatusView = frozen(
   }),
 );
 
-/** The node that answers. */
+/** The responding node. */
 export type PanelNode = Frozen<Static<typeof PanelNodeView>>;
 export type PanelStatus = Static<typeof PanelStatusView>;
 
@@ -43,7 +43,7 @@ export interface PanelSituation {
   readonly status: NodeStatus;
   /** The address on which the request arrived. */
   readonly askedAddress: string | undefined;
-  /** Service address to the id of its home node. */
+  /** Home node IDs, keyed by service address. */
   readonly homes: ReadonlyMap<string, string>;
   readonly nowMs: number;
 }

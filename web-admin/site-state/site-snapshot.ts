@@ -1,13 +1,16 @@
-/** The site as it is now, as pages and programs are told: every field with what it means. build-site-snapshot.ts makes it. */
+/**
+ * Schema of the site snapshot that pages and API clients receive, with a description of each field. live-picture.ts
+ * builds it.
+ */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, type Frozen } from '../http/endpoint.js';
 import type { AlarmCode } from './decide-alarms.js';
 
 const id = (description: string) => Type.String({ description });
-const words = (description: string) => Type.String({ description });
+const text = (description: string) => Type.String({ description });
 const wallMs = (description: string) => Type.Number({ description: `${description}, ms of the wall clock.` });
 const count = (description: string) => Type.Integer({ minimum: 0, description });
-const truth = (description: string) => Type.Boolean({ description });
+const flag = (description: string) => Type.Boolean({ description });
 const orNull = nullable;
 
 export const DaemonView = Type.Object({
@@ -19,8 +22,8 @@ export const DaemonView = Type.Object({
 
 export const ServiceAddressView = Type.Object({
   address: Type.String(),
-  isHeld: truth('This node answers on it now.'),
-  isPathLost: Type.Optional(truth('The partner holds it, and its heartbeat does not arrive here.')),
+  isHeld: flag('This node answers on it now.'),
+  isPathLost: Type.Optional(flag('The partner holds it, and its heartbeat does not arrive here.')),
   generation: Type.Optional(Type.Number({ description: 'One more with each owner; absent: not known.' })),
 });
 
@@ -42,18 +45,18 @@ const NodeView = Type.Object({
       'silent: its panel does not answer the one that is asked, or its store none of the others. voter: it has a store alone, which answers.',
   }),
   seenWallMs: orNull(wallMs('When it answered last')),
-  sentence: words('What is going on there.'),
+  sentence: text('What is going on there.'),
   daemons: Type.Array(DaemonView),
   serviceAddresses: Type.Array(ServiceAddressView),
   isControlReachable: Type.Boolean(),
   isMediaReachable: Type.Boolean(),
-  isEngineReachable: truth('Its call control has a SIP engine.'),
+  isEngineReachable: flag('Its call control has a SIP engine.'),
   calls: count('Now.'),
   opened: count('Since the start of call control.'),
   backlog: count('Records that are not in the store yet.'),
   backlogAgeMs: Type.Number({ description: 'Of the oldest of them.' }),
   isStoreReachable: Type.Boolean(),
-  isLinked: truth("Its call control hears the partner's."),
+  isLinked: flag("Its call control hears the partner's."),
   aloneSinceWallMs: orNull(
     wallMs("Since when its call control has not heard of the partner's; null: it has, or there is none"),
   ),
@@ -62,16 +65,16 @@ const NodeView = Type.Object({
       'Since when the partner does not confirm what its SIP engine writes down; null: it does, or that is not known',
     ),
   ),
-  islandSinceWallMs: orNull(wallMs('Since when nobody says that it may do everything; null: it may')),
-  isFenced: truth('The DR site serves the hospital: of carriers it takes emergencies alone.'),
-  isDraining: truth('No new calls but emergencies.'),
+  isolatedSinceWallMs: orNull(wallMs('Since when nobody says that it may do everything; null: it may')),
+  isFenced: flag('The DR site serves the hospital: of carriers it takes emergencies alone.'),
+  isDraining: flag('No new calls but emergencies.'),
   clockAheadMs: orNull(
     Type.Number({
       description:
         'Of its clock before that of the node that made the picture, less the time of the answer; null: not known.',
     }),
   ),
-  isOverloaded: truth('Some ordinary calls are sent to the partner.'),
+  isOverloaded: flag('Some ordinary calls are sent to the partner.'),
   reconciled: Type.Array(FindingView),
   routingVersion: orNull(Type.Number()),
   routingRefused: orNull(
@@ -110,7 +113,7 @@ const TakeoverView = Type.Object({
 
 const PartyView = Type.Object({
   kind: Type.Enum(['trunk', 'seat']),
-  number: words('Empty when it is withheld.'),
+  number: text('Empty when it is withheld.'),
   trunkId: Type.String(),
   seatId: Type.String(),
 });
@@ -136,12 +139,12 @@ const CallView = Type.Object({
   position: orNull(Type.Integer({ description: '1 is next in its department; null: in no queue.' })),
   home: Type.Optional(id('Node to whose service address it came. It moves with that address.')),
   ringingSeatIds: Type.Array(Type.String()),
-  isMoved: truth('By a key or a word, which can be taken back.'),
+  isMoved: flag('By a key or a word, which can be taken back.'),
   emergency: nullable(
     Type.Object({
-      trigger: words('Why it is one; empty: it came as one.'),
+      trigger: text('Why it is one; empty: it came as one.'),
       sinceWallMs: wallMs('Since when'),
-      isOutside: truth('It rings outside of the house.'),
+      isOutside: flag('It rings outside of the house.'),
     }),
   ),
 });
@@ -149,14 +152,14 @@ const CallView = Type.Object({
 const SeatView = Type.Object({
   seatId: Type.String(),
   extension: Type.String(),
-  callTakerId: orNull(Type.String()),
+  agentId: orNull(Type.String()),
   state: Type.String(),
   reason: orNull(Type.String()),
   departmentIds: Type.Array(Type.String()),
   takesEmergencies: Type.Boolean(),
   isReachable: Type.Boolean(),
-  isLeaving: truth('Its call-taker is logged out once the call is over, and may have logged in elsewhere.'),
-  hasCallToNote: truth('Its last call of a queue has no disposition yet, and can still get one.'),
+  isLeaving: flag('Its call-taker is logged out once the call is over, and may have logged in elsewhere.'),
+  hasCallToNote: flag('Its last call of a queue has no disposition yet, and can still get one.'),
   awaySinceWallMs: orNull(
     wallMs('Since when this panel has seen its phone registered nowhere; null: it is registered'),
   ),
@@ -186,12 +189,12 @@ const TrunkView = Type.Object({
 const TestView = Type.Object({
   number: Type.String(),
   trunkId: Type.String(),
-  outcome: orNull(words('Null: not tested yet.')),
+  outcome: orNull(text('Null: not tested yet.')),
   status: orNull(Type.Number({ description: 'SIP status that ended it.' })),
   returnedMs: orNull(Type.Number()),
   atWallMs: orNull(wallMs('When')),
   failuresInARow: count('Of all nodes.'),
-  isOverdue: truth('Nobody makes the test calls that are wanted.'),
+  isOverdue: flag('Nobody makes the test calls that are wanted.'),
 });
 
 const QueueView = Type.Object({
@@ -213,7 +216,7 @@ const AlarmView = Type.Object({
   sinceWallMs: Type.Optional(wallMs('Since when; absent: not known')),
 });
 
-export const LivePictureView = frozen(
+export const SiteSnapshotView = frozen(
   Type.Object({
     atWallMs: wallMs('When it was made'),
     node: id('Whose panel made it.'),
@@ -263,16 +266,16 @@ export const LivePictureView = frozen(
   }),
 );
 
-export type LivePicture = Static<typeof LivePictureView>;
-export type PictureNode = LivePicture['nodes'][number];
-export type PictureAddress = LivePicture['addresses'][number];
-export type PictureTakeover = LivePicture['takeovers'][number];
-export type PictureCall = LivePicture['calls'][number];
-export type PictureParty = PictureCall['caller'];
-export type PictureSeat = LivePicture['seats'][number];
-export type PictureTrunk = LivePicture['trunks'][number];
-export type PictureTest = LivePicture['tests'][number];
-export type PictureQueue = LivePicture['queues'][number];
-export type PictureEmergencies = LivePicture['emergencies'];
-export type PictureCapacity = LivePicture['capacity'];
+export type SiteSnapshot = Static<typeof SiteSnapshotView>;
+export type SnapshotNode = SiteSnapshot['nodes'][number];
+export type SnapshotAddress = SiteSnapshot['addresses'][number];
+export type SnapshotTakeover = SiteSnapshot['takeovers'][number];
+export type SnapshotCall = SiteSnapshot['calls'][number];
+export type SnapshotParty = SnapshotCall['caller'];
+export type SnapshotSeat = SiteSnapshot['seats'][number];
+export type SnapshotTrunk = SiteSnapshot['trunks'][number];
+export type SnapshotTest = SiteSnapshot['tests'][number];
+export type SnapshotQueue = SiteSnapshot['queues'][number];
+export type SnapshotEmergencies = SiteSnapshot['emergencies'];
+export type SnapshotCapacity = SiteSnapshot['capacity'];
 export type Alarm = Frozen<Static<typeof AlarmView>>;

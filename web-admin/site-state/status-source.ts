@@ -1,56 +1,56 @@
 /**
- * What this node last said of itself. The node service writes a report every second; the panel only reads it, so
- * that a panel can neither slow nor stop what carries calls.
+ * The status report of this node. The node service writes it every second and the panel only reads it, so the panel
+ * cannot slow down or stop call handling.
  */
 
-/** A daemon as the supervisor sees it; `state` is shown as it is written. */
+/** A daemon's status as the supervisor reports it. `state` is shown verbatim. */
 export interface DaemonStatus {
   readonly name: string;
   readonly state: string;
   readonly detail?: string;
-  /** Since when it is in this state. */
+  /** When it entered this state. */
   readonly sinceWallMs?: number;
 }
 
 export interface ServiceAddressStatus {
   readonly address: string;
-  /** True when this node answers on it now. */
+  /** True if this node holds the address now. */
   readonly isHeld: boolean;
-  /** The partner holds it, and its heartbeat does not arrive here. */
+  /** The partner holds the address, but its heartbeat does not reach this node. */
   readonly isPathLost?: boolean;
-  /** One more with each owner; absent: not known. */
+  /** Increases with each change of owner; absent if unknown. */
   readonly generation?: number;
 }
 
-/** A node that only votes, as the reporting node sees it. */
+/** A witness node, as the reporting node sees it. */
 export interface VoterStatus {
   readonly nodeId: string;
   readonly isUp: boolean;
 }
 
 export interface NodeReport {
-  /** What is going on, for people. */
+  /** A human-readable summary. */
   readonly sentence?: string;
   readonly daemons: readonly DaemonStatus[];
   readonly serviceAddresses: readonly ServiceAddressStatus[];
   readonly voters?: readonly VoterStatus[];
-  /** Since when nobody says that the node may do everything; absent: it may. */
-  readonly islandSinceWallMs?: number;
-  /** It may not because the DR site serves the hospital. */
+  /** Since when the node has been isolated; absent if it is not. */
+  readonly isolatedSinceWallMs?: number;
+  /** The node is restricted because the DR site is serving the hospital. */
   readonly isFenced?: true;
 }
 
 export type NodeStatus =
-  /** Written less than REPORT_AGE_MS_MAX ago. */
+  /** The report was written within `REPORT_AGE_MS_MAX`. */
   | { readonly state: 'fresh'; readonly reportedAtMs: number; readonly report: NodeReport }
-  /** Nobody writes any more; what was written is not shown, because nobody knows whether it is still so. */
+  /** The report is too old or unparsable. Its content is not shown because it may be out of date. */
   | { readonly state: 'stale'; readonly reportedAtMs: number }
   | { readonly state: 'absent' };
 
 export const REPORT_AGE_MS_MAX = 5000;
 
 export interface StatusSourcePort {
-  /** Never rejects because of what the report is like: that is `stale` or `absent`. */
+  /** Returns the node's status. A missing or invalid report yields `absent` or `stale` rather than a rejection. */
   read(): Promise<NodeStatus>;
 }
 
@@ -102,18 +102,19 @@ function parseVoter(fields: Fields): VoterStatus | undefined {
 }
 
 /**
- * Lenient, because an older panel may read the report of a newer node: what is not understood is left out.
- * @param input the parsed JSON of a report
+ * Parses a node report leniently, because an older panel may read a newer node's report. Unknown or invalid fields are
+ * dropped.
+ * @param input The report's parsed JSON.
  */
 export function parseNodeReport(input: unknown): NodeReport {
   const fields = asFields(input);
   const sentence = asText(fields['sentence']);
-  const { islandSinceWallMs, isFenced } = fields;
+  const { isolatedSinceWallMs, isFenced } = fields;
   const lists = {
     daemons: asList(fields['daemons'], parseDaemon),
     serviceAddresses: asList(fields['serviceAddresses'], parseServiceAddress),
     ...(fields['voters'] === undefined ? {} : { voters: asList(fields['voters'], parseVoter) }),
-    ...(typeof islandSinceWallMs === 'number' ? { islandSinceWallMs } : {}),
+    ...(typeof isolatedSinceWallMs === 'number' ? { isolatedSinceWallMs } : {}),
     ...(isFenced === true ? { isFenced: true as const } : {}),
   };
   return sentence === undefined ? lists : { sentence, ...lists };

@@ -1,5 +1,5 @@
-/** The client of the panel's interface: what may be asked, with what, and what is answered is the contract's word. */
-import type { Answer, Body, ContractKey, Params, Query } from '../http/contract.ts';
+/** Client for the panel API. Routes, inputs and responses are typed by the contract. */
+import type { ApiResponse, Body, ContractKey, Params, Query } from '../http/contract.ts';
 import type { ErrorBody } from '../http/endpoint.ts';
 
 export class ApiError extends Error {
@@ -25,7 +25,7 @@ interface AnyInput {
   readonly body?: unknown;
 }
 
-const ASK_MS_MAX = 15_000;
+const REQUEST_TIMEOUT_MS = 15_000;
 
 const textOf = (value: unknown): string =>
   typeof value === 'string'
@@ -34,7 +34,7 @@ const textOf = (value: unknown): string =>
       ? String(value)
       : '';
 
-/** `/api/calls/:callId` with its parameters in their places. */
+/** Fills the parameters into a path such as `/api/calls/:callId` and appends the query. */
 export function urlOf(path: string, { params = {}, query = {} }: AnyInput): string {
   const filled = path.replaceAll(/:(\w+)/g, (_, name: string) => encodeURIComponent(textOf(params[name])));
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
@@ -72,7 +72,7 @@ async function send(key: string, given: AnyInput): Promise<Response> {
         'x-wardline': '1',
         ...(body === undefined ? {} : { 'content-type': isSound ? 'audio/wav' : 'application/json' }),
       },
-      signal: AbortSignal.timeout(ASK_MS_MAX),
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       ...(body === undefined ? {} : { body: isSound ? new Blob([body as BlobPart]) : JSON.stringify(body) }),
     });
   } catch {
@@ -82,17 +82,23 @@ async function send(key: string, given: AnyInput): Promise<Response> {
   return response;
 }
 
-/** @throws ApiError */
-export async function ask<K extends ContractKey>(
+/**
+ * Sends a request and returns the parsed JSON response.
+ * @throws ApiError
+ */
+export async function callApi<K extends ContractKey>(
   key: K,
   ...[input]: object extends Input<K> ? [] : [Input<K>]
-): Promise<Answer<K>> {
+): Promise<ApiResponse<K>> {
   const response = await send(key, (input ?? {}) as AnyInput);
-  return (await response.json()) as Answer<K>;
+  return (await response.json()) as ApiResponse<K>;
 }
 
-/** What is no JSON, saved as a file. @throws ApiError */
-export async function save<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
+/**
+ * Sends a request and downloads the response as a file.
+ * @throws ApiError
+ */
+export async function download<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
   const response = await send(key, input as AnyInput);
   const link = document.createElement('a');
   link.href = URL.createObjectURL(await response.blob());

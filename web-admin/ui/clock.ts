@@ -1,8 +1,8 @@
-/** Times as people of the hospital read them. */
+/** Time hooks and formatting in the hospital's time zone. */
 import { useEffect, useState } from 'react';
 import { nodeNowMs, useLive } from './live.ts';
 
-/** @returns the time of the nodes, anew each second */
+/** Returns the nodes' current time, updated every second. */
 export function useTimeOfDay(): number {
   const [nowMs, setNowMs] = useState(nodeNowMs);
   useEffect(() => {
@@ -16,14 +16,14 @@ export function useTimeOfDay(): number {
   return nowMs;
 }
 
-/** @returns for what is counted from the live picture: the time of the nodes, which stands still while nobody hears of them */
+/** Returns the node time for durations derived from the site snapshot. It is frozen while the link is not open. */
 export function useNow(): number {
   const { link, heardAtWallMs } = useLive();
   const nowMs = useTimeOfDay();
   return link === 'open' ? nowMs : heardAtWallMs;
 }
 
-/** `1:05`, `1:02:03` */
+/** Formats a duration as `1:05` or `1:02:03`. */
 export function durationText(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -1,16 +1,16 @@
-/** What did not go, in the language of the page as far as it is known there. */
+/** Translates API errors into the page's language where a text exists. */
 import type { ErrorBody } from '../http/endpoint.ts';
-import { wordOf, type Texts } from './i18n.tsx';
+import { codeText, type Texts } from './i18n.tsx';
 import { toApiError } from './use-query.ts';
 
-/** Undefined: the server's own words, in English, are all there is. */
+/** Returns the translated error, or undefined if only the server's English message is available. */
 export function knownErrorText(t: Texts, body: ErrorBody): string | undefined {
   const { code, message, action, retryAfterSeconds = 1 } = body;
-  const known = wordOf(t, 'error', code, { message, action, seconds: retryAfterSeconds });
+  const known = codeText(t, 'error', code, { message, action, seconds: retryAfterSeconds });
   return known === code ? undefined : known;
 }
 
-/** In one line. */
+/** Formats any error as one line. */
 export function errorText(t: Texts, problem: unknown): string {
   const { body } = toApiError(problem);
   return knownErrorText(t, body) ?? `${body.message}. ${body.action}`;

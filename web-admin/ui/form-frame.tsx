@@ -1,33 +1,36 @@
-/** What all forms have in common: they say at each field what the server finds wrong with it, and are busy meanwhile. */
+/** Shared form behaviour: a busy state during submission, and server errors shown on their fields. */
 import { Button, Form, Modal, type FormInstance } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiError } from './api.ts';
 import { showFieldErrors } from './form-errors.ts';
-import { useSpoken, useTexts } from './i18n.tsx';
+import { useI18n, useTexts } from './i18n.tsx';
 import { ErrorNotice } from './notice.tsx';
 import { toApiError } from './use-query.ts';
 
-export interface Sending {
+export interface Submission {
   readonly isBusy: boolean;
   readonly notice: ReactNode;
-  /** Never rejects. */
+  /** Runs `work` and shows any error. Never rejects. */
   readonly send: <T>(work: () => Promise<T>, done: (value: T) => void) => void;
 }
 
-/** @param form whose fields say what is wrong with them */
-export function useSending(form?: FormInstance): Sending {
-  const spoken = useSpoken();
+/**
+ * Manages the submission of a form.
+ * @param form The form on whose fields server errors are shown.
+ */
+export function useSubmission(form?: FormInstance): Submission {
+  const i18n = useI18n();
   const [error, setError] = useState<ApiError>();
   const [isBusy, setBusy] = useState(false);
   const send = <T,>(work: () => Promise<T>, done: (value: T) => void): void => {
     setBusy(true);
     setError(undefined);
-    // What the server has said of a field without rules would stand there for ever.
+    // Clear earlier server errors, which would otherwise stay on fields without validation rules.
     form?.setFields(form.getFieldsError().map(({ name }) => ({ name, errors: [] })));
     work()
       .then(done, (problem: unknown) => {
         const failed = toApiError(problem);
-        showFieldErrors(form, spoken, failed);
+        showFieldErrors(form, i18n, failed);
         setError(failed);
       })
       .finally(() => {
@@ -41,12 +44,12 @@ interface FrameProps<T extends object> {
   readonly title: string;
   readonly initial: Partial<T>;
   readonly send: (values: T) => Promise<unknown>;
-  /** Closes the window, also when all is saved. */
+  /** Closes the dialog. Also called after a successful save. */
   readonly close: () => void;
   readonly saveText?: string;
-  /** Left of the buttons. */
+  /** Shown to the left of the buttons. */
   readonly extra?: ReactNode;
-  /** When it is made by whoever shows the window. */
+  /** A form instance created by the parent, if it needs one. */
   readonly form?: FormInstance<T>;
   readonly children: ReactNode;
 }
@@ -56,12 +59,12 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   return (
     <Modal
       open
       title={title}
-      // A click beside the window would lose what was filled in.
+      // A click outside the dialog must not discard the input.
       mask={{ closable: false }}
       onCancel={close}
       footer={

@@ -1,4 +1,4 @@
-/** Rows of a form, as many as somebody needs. */
+/** A list of form rows that the user can add to and remove from. */
 import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Form } from 'antd';
 import type { ReactNode } from 'react';
@@ -9,7 +9,10 @@ export function FormRows(props: {
   readonly name: string;
   readonly add: TextKey;
   readonly fresh: object;
-  /** The fields of a row. @param name of the row in the list */
+  /**
+   * Renders the fields of one row.
+   * @param name The row's index in the list.
+   */
   readonly children: (name: number) => ReactNode;
 }): ReactNode {
   const t = useTexts();

@@ -1,4 +1,4 @@
-/** Around every page: where one can go, how the site is in one line, who is logged in. */
+/** The application shell: navigation, site status and the logged-in user. */
 import {
   ApiOutlined,
   AudioOutlined,
@@ -18,20 +18,20 @@ import {
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, type ComponentType, type ReactNode } from 'react';
 import { APPROVAL_READERS, mayDecide } from '../auth/model/approval-actions.ts';
-import { isWallBoard, RUNS_SITE, SITS_AT_SEATS } from '../auth/model/roles.ts';
+import { isWallBoard, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
-import { decideUnsaved } from '../site-state/model/decide-unsaved.ts';
-import { findCallTaker } from '../site-state/model/own-seat.ts';
+import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
+import { findAgent } from '../site-state/model/own-seat.ts';
 import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
-import { useSpoken, useTexts } from './i18n.tsx';
+import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
 import { useLive } from './live.ts';
-import { fetched, PageGuard } from './page-guard.tsx';
+import { lazyPage, PageGuard } from './page-guard.tsx';
 import { goTo, useRoute } from './route.ts';
 import { hasRole, useSite } from './site-context.ts';
-import { StillPicture } from './stale-overlay.tsx';
+import { StaleOverlay } from './stale-overlay.tsx';
 import type { TextKey } from './texts-zh.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
@@ -44,18 +44,21 @@ interface Page {
   readonly title: TextKey;
   readonly icon: ReactNode;
   readonly component: ComponentType;
-  /** Undefined: everybody's. */
+  /** Roles that may open the page; undefined for all roles. */
   readonly roles?: readonly string[];
-  /** It shows how the site is now. */
+  /** The page shows live site state. */
   readonly isLive?: true;
 }
 
-const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'callTaker'];
+const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'];
 
-/** Nobody stands at a wall who could do it; and what fails again at once must not flicker there. */
+/**
+ * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error
+ * recurs.
+ */
 const WALL_RELOAD_MS = 30_000;
 
-/** All but the first are fetched when somebody goes there. */
+/** All pages except the first are loaded on demand. */
 const PAGES: readonly Page[] = [
   {
     route: 'overview',
@@ -68,7 +71,7 @@ const PAGES: readonly Page[] = [
     route: 'calls',
     title: 'nav.calls',
     icon: <PhoneOutlined />,
-    component: fetched(() => import('../features/calls/ui/calls-page.tsx')),
+    component: lazyPage(() => import('../features/calls/ui/calls-page.tsx')),
     roles: CALL_ROLES,
     isLive: true,
   },
@@ -76,72 +79,72 @@ const PAGES: readonly Page[] = [
     route: 'seat',
     title: 'nav.seat',
     icon: <AudioOutlined />,
-    component: fetched(() => import('../features/agents/ui/seat-page.tsx')),
-    roles: SITS_AT_SEATS,
+    component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
+    roles: AGENT_ROLES,
     isLive: true,
   },
   {
     route: 'people',
     title: 'nav.people',
     icon: <CustomerServiceOutlined />,
-    component: fetched(() => import('../features/agents/ui/agents-page.tsx')),
+    component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
     isLive: true,
   },
   {
     route: 'nodes',
     title: 'nav.nodes',
     icon: <ClusterOutlined />,
-    component: fetched(() => import('../features/nodes/ui/nodes-page.tsx')),
+    component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
     isLive: true,
   },
   {
     route: 'routing',
     title: 'nav.routing',
     icon: <BranchesOutlined />,
-    component: fetched(() => import('../features/routing/ui/routing-page.tsx')),
-    roles: [...RUNS_SITE, 'supervisor', 'auditor'],
+    component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
+    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
   },
   {
     route: 'trunks',
     title: 'nav.trunks',
     icon: <ApiOutlined />,
-    component: fetched(() => import('../features/trunks/ui/trunks-page.tsx')),
+    component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
     isLive: true,
   },
   {
     route: 'prompts',
     title: 'nav.prompts',
     icon: <SoundOutlined />,
-    component: fetched(() => import('../features/prompts/ui/prompts-page.tsx')),
+    component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
   },
   {
     route: 'approvals',
     title: 'nav.approvals',
     icon: <AuditOutlined />,
-    component: fetched(() => import('../features/accounts/ui/approvals-page.tsx')),
+    component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
     roles: APPROVAL_READERS,
   },
   {
     route: 'accounts',
     title: 'nav.accounts',
     icon: <TeamOutlined />,
-    component: fetched(() => import('../features/accounts/ui/accounts-page.tsx')),
+    component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
     roles: ['securityAdministrator', 'auditAdministrator', 'auditor', 'complianceOfficer'],
   },
   {
     route: 'settings',
     title: 'nav.settings',
     icon: <SettingOutlined />,
-    component: fetched(() => import('../features/settings/ui/settings-page.tsx')),
+    component: lazyPage(() => import('../features/settings/ui/settings-page.tsx')),
   },
 ];
 
-/** Whoever is about to change something learns before that it cannot be saved, and why. */
-function UnsavedStrip(): ReactNode {
+/** Warns in advance that changes cannot be saved, and why. */
+function ReadOnlyStrip(): ReactNode {
   const t = useTexts();
   const { link, picture } = useLive();
   if (link === 'lost' || picture === undefined) return null;
-  const unsaved = decideUnsaved(picture);
+  const unsaved = decideReadOnly(picture);
   if (unsaved === undefined) return null;
   return (
     <div className="strip strip-warn" role="status">
@@ -150,7 +153,7 @@ function UnsavedStrip(): ReactNode {
   );
 }
 
-/** The worst news of the site in one word, on every page. */
+/** The status light on every page, which shows the site's most severe condition. */
 function SiteLight(): ReactNode {
   const t = useTexts();
   const { picture, link } = useLive();
@@ -173,8 +176,8 @@ function SiteLight(): ReactNode {
   );
 }
 
-/** Said when something changes, and not each second. */
-function EmergencyHeard(): ReactNode {
+/** Announces waiting emergencies to screen readers when their count changes, rather than every second. */
+function EmergencyAnnouncer(): ReactNode {
   const t = useTexts();
   const waiting = useLive().picture?.emergencies.waiting ?? 0;
   return (
@@ -229,7 +232,7 @@ function Header({ isDark, setDark }: GateProps): ReactNode {
 
 interface NavigationProps {
   readonly pages: readonly Page[];
-  /** Of the one that is shown. */
+  /** The route of the current page. */
   readonly route: string;
   readonly isDark: boolean;
 }
@@ -239,7 +242,7 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const { account } = useSite();
   const { picture } = useLive();
   const outcomes = useOutcomes(route === 'approvals');
-  // Nobody approves what he has asked for himself.
+  // Users cannot approve their own requests.
   const waiting = (picture?.approvals ?? []).filter(
     ({ kind, requestedBy }) => requestedBy !== account.accountId && mayDecide(kind, account.roles),
   );
@@ -264,17 +267,17 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
 }
 
 export function Frame({ isDark, setDark }: GateProps): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { account, directory } = useSite();
   const hospital = directory.hospital?.[language];
   const route = useRoute();
   const [name = ''] = route.split('/');
   const isOnWall = isWallBoard(account.roles);
   useEffect(() => {
-    // Only there the page keeps its stream although nobody looks at it.
+    // Redirect wall board accounts to the wall page, which keeps its stream even while hidden.
     if (isOnWall && name !== 'wall') goTo('wall');
   }, [isOnWall, name]);
-  const isAtSeat = hasRole(account, 'callTaker') || findCallTaker(directory, account.name) !== undefined;
+  const isAtSeat = hasRole(account, 'agent') || findAgent(directory, account.name) !== undefined;
   const allowed = PAGES.filter(
     ({ route: key, roles }) =>
       (roles === undefined || hasRole(account, ...roles)) && (key !== 'seat' || isAtSeat),
@@ -285,13 +288,13 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
   if (isWall)
     return (
       <main className="wall">
-        <EmergencyHeard />
+        <EmergencyAnnouncer />
         <PageGuard reloadMs={WALL_RELOAD_MS}>
           <WallPage />
         </PageGuard>
       </main>
     );
-  const Shown = page?.component ?? OverviewPage;
+  const CurrentPage = page?.component ?? OverviewPage;
   return (
     <Layout className="frame">
       <Layout.Sider
@@ -311,18 +314,18 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
       </Layout.Sider>
       <Layout>
         <Header isDark={isDark} setDark={setDark} />
-        <EmergencyHeard />
+        <EmergencyAnnouncer />
         <LinkStrip />
-        <UnsavedStrip />
+        <ReadOnlyStrip />
         <Layout.Content className="content" role="main">
           <PageGuard key={page?.route}>
             <Suspense fallback={<Spin />}>
               {page?.isLive === true ? (
-                <StillPicture>
-                  <Shown />
-                </StillPicture>
+                <StaleOverlay>
+                  <CurrentPage />
+                </StaleOverlay>
               ) : (
-                <Shown />
+                <CurrentPage />
               )}
             </Suspense>
           </PageGuard>

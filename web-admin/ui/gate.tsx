@@ -1,15 +1,15 @@
-/** Nobody gets further than the login without a session. */
+/** Shows the login page until there is a session, and the application afterwards. */
 import { Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { SessionView } from '../features/login/api.ts';
 import type { SettingsView } from '../features/settings/api.ts';
 import { isWallBoard } from '../auth/model/roles.ts';
 import type { Directory } from '../site-state/directory.ts';
-import { ask } from './api.ts';
+import { callApi } from './api.ts';
 import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
 import { ErrorNotice } from './notice.tsx';
 import { Site } from './site-context.ts';
-import { toApiError, useAsked } from './use-query.ts';
+import { toApiError, useQuery } from './use-query.ts';
 import { Frame } from './frame.tsx';
 import { GivenPasswordPage, LoginPage } from '../features/login/ui/login-page.tsx';
 import { showLogin } from '../features/login/ui/use-log-out.ts';
@@ -20,11 +20,11 @@ export interface GateProps {
   readonly setDark: (isDark: boolean) => void;
 }
 
-const AGAIN_MS = 2000;
-const RENEW_MS = 60_000;
-const DIRECTORY_MS = 10_000;
+const RETRY_MS = 2000;
+const RENEW_INTERVAL_MS = 60_000;
+const DIRECTORY_INTERVAL_MS = 10_000;
 
-/** Somebody who moves is there; a wall board is there as long as it hangs. */
+/** Renews the session while the user is active. A wall board renews it unconditionally. */
 function useRenewal(isWall: boolean, over: () => void): void {
   useEffect(() => {
     let isActive = false;
@@ -35,10 +35,10 @@ function useRenewal(isWall: boolean, over: () => void): void {
     const timer = window.setInterval(() => {
       if (!isActive && !isWall) return;
       isActive = false;
-      ask('POST /api/session/renew').catch((error: unknown) => {
+      callApi('POST /api/session/renew').catch((error: unknown) => {
         if (toApiError(error).status === 401) over();
       });
-    }, RENEW_MS);
+    }, RENEW_INTERVAL_MS);
     return () => {
       window.clearInterval(timer);
       for (const name of ['pointerdown', 'keydown'] as const) window.removeEventListener(name, note);
@@ -46,13 +46,18 @@ function useRenewal(isWall: boolean, over: () => void): void {
   }, [isWall, over]);
 }
 
-function Inside({ session, setSession, isDark, setDark }: GateProps & InsideProps): ReactNode {
+function AuthenticatedApp({
+  session,
+  setSession,
+  isDark,
+  setDark,
+}: GateProps & AuthenticatedAppProps): ReactNode {
   const readSettings = useCallback(
     async (): Promise<readonly [SettingsView, Directory]> =>
-      Promise.all([ask('GET /api/settings'), ask('GET /api/directory')]),
+      Promise.all([callApi('GET /api/settings'), callApi('GET /api/directory')]),
     [],
   );
-  const [asked, again] = useAsked(readSettings);
+  const [asked, again] = useQuery(readSettings);
   const isRefused = useLivePart((state) => state.isRefused);
   const leave = useCallback(() => {
     showLogin(setSession);
@@ -64,16 +69,16 @@ function Inside({ session, setSession, isDark, setDark }: GateProps & InsideProp
   }, []);
   useEffect(() => {
     if (!isRefused) return;
-    // The stream ends with the token that it was opened with; the session may have been renewed since.
-    ask('GET /api/session').then((found) => {
+    // The stream ends when the token that opened it expires, but the session may have been renewed since.
+    callApi('GET /api/session').then((found) => {
       setSession(found);
       if (found.state === 'open') reopenLive();
     }, reopenLive);
   }, [isRefused, setSession]);
   const isIncomplete = asked.value !== undefined && asked.value[1].departments.length === 0;
   useEffect(() => {
-    // Departments are there once call control answers, and change with the rules.
-    const timer = window.setInterval(again, isIncomplete ? AGAIN_MS : DIRECTORY_MS);
+    // Poll the directory: departments appear once call control responds, and change with the routing.
+    const timer = window.setInterval(again, isIncomplete ? RETRY_MS : DIRECTORY_INTERVAL_MS);
     return () => {
       window.clearInterval(timer);
     };
@@ -95,7 +100,7 @@ function Inside({ session, setSession, isDark, setDark }: GateProps & InsideProp
   );
 }
 
-interface InsideProps {
+interface AuthenticatedAppProps {
   readonly session: SessionView;
   readonly setSession: (session: SessionView) => void;
 }
@@ -106,17 +111,17 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
   const [round, setRound] = useState(0);
   useEffect(() => {
     let timer: number | undefined;
-    ask('GET /api/session').then(
+    callApi('GET /api/session').then(
       (found) => {
         setError(undefined);
         setSession(found);
       },
       (problem: unknown) => {
         setError(toApiError(problem));
-        // The node may be one that is dying: the same name soon leads to another.
+        // The node may be failing. Retry, because the host name will soon resolve to another.
         timer = window.setTimeout(() => {
           setRound((before) => before + 1);
-        }, AGAIN_MS);
+        }, RETRY_MS);
       },
     );
     return () => {
@@ -128,5 +133,5 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
     return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
   if (session.account?.isPasswordGiven === true)
     return <GivenPasswordPage session={session} setSession={setSession} />;
-  return <Inside session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
+  return <AuthenticatedApp session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
 }

@@ -1,4 +1,4 @@
-/** Texts in Chinese first, and in English. */
+/** UI translations: Chinese by default, and English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
 import { fixInChinese } from '../http/model/fixes-zh.ts';
 import { en } from './texts-en.ts';
@@ -7,20 +7,20 @@ import { zh, type TextKey } from './texts-zh.ts';
 export type Language = 'zh' | 'en';
 export type Texts = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
-/** By any word, also one that a node of a newer release has made: it is shown as it is, and no page fails. */
+/** Indexed by any string, so that a key from a newer release is shown as it is instead of breaking the page. */
 const TEXTS: Readonly<Record<Language, Readonly<Record<string, string>>>> = { zh, en };
 
 function fill(text: string, params: Readonly<Record<string, string | number>>): string {
   return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? ''));
 }
 
-export interface Spoken {
+export interface I18n {
   readonly language: Language;
   readonly t: Texts;
   readonly setLanguage: (language: Language) => void;
 }
 
-const Context = createContext<Spoken | undefined>(undefined);
+const Context = createContext<I18n | undefined>(undefined);
 
 export function LanguageProvider(props: {
   readonly language: Language;
@@ -28,34 +28,34 @@ export function LanguageProvider(props: {
   readonly children: ReactNode;
 }): ReactNode {
   const { language, setLanguage, children } = props;
-  const spoken = useMemo<Spoken>(
+  const i18n = useMemo<I18n>(
     () => ({ language, setLanguage, t: (key, params = {}) => fill(TEXTS[language][key] ?? key, params) }),
     [language, setLanguage],
   );
-  return <Context value={spoken}>{children}</Context>;
+  return <Context value={i18n}>{children}</Context>;
 }
 
-export function useSpoken(): Spoken {
-  const spoken = useContext(Context);
-  if (spoken === undefined) throw new Error('texts are asked for outside of their provider');
-  return spoken;
+export function useI18n(): I18n {
+  const i18n = useContext(Context);
+  if (i18n === undefined) throw new Error('texts are asked for outside of their provider');
+  return i18n;
 }
 
 export function useTexts(): Texts {
-  return useSpoken().t;
+  return useI18n().t;
 }
 
-/** What the server says is to be written instead. */
+/** Translates a validation hint from the server. */
 export function fixText(language: Language, fix: string): string {
   return language === 'zh' ? (fixInChinese(fix) ?? fix) : fix;
 }
 
-/** Whether this page has a text for a word of the machine: a node of a newer release has words of its own. */
-export function hasWord(prefix: string, word: string): boolean {
+/** Returns true if there is a text for this code. A node of a newer release may send unknown codes. */
+export function hasCodeText(prefix: string, word: string): boolean {
   return Object.hasOwn(zh, `${prefix}.${word}`);
 }
 
-/** A word that the machine uses, in the language of people when it is known. */
-export function wordOf(t: Texts, prefix: string, word: string, params?: Parameters<Texts>[1]): string {
-  return hasWord(prefix, word) ? t(`${prefix}.${word}` as TextKey, params) : word;
+/** Translates a machine-readable code, or returns it unchanged if it is unknown. */
+export function codeText(t: Texts, prefix: string, word: string, params?: Parameters<Texts>[1]): string {
+  return hasCodeText(prefix, word) ? t(`${prefix}.${word}` as TextKey, params) : word;
 }

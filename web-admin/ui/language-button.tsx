@@ -1,10 +1,10 @@
-/** Leads to the other language, and says so in it. */
+/** Switches to the other language, and is labelled in that language. */
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
-import { useSpoken } from './i18n.tsx';
+import { useI18n } from './i18n.tsx';
 
 export function LanguageButton(): ReactNode {
-  const { language, setLanguage } = useSpoken();
+  const { language, setLanguage } = useI18n();
   return (
     <Button
       type="text"

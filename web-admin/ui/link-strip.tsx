@@ -1,4 +1,4 @@
-/** A strip that is there only when something is wrong with the way to the site, or was a moment ago. */
+/** A banner shown while the connection to the site is lost or after it has recently failed over. */
 import type { ReactNode } from 'react';
 import { timeText } from './clock.ts';
 import { useTexts } from './i18n.tsx';
@@ -18,12 +18,12 @@ export function LinkStrip(): ReactNode {
       </div>
     );
   if (picture === undefined) return null;
-  const isHouseSilent = picture.alarms.some(({ code }) => code === 'houseSilent');
-  // The first is so as long as it lasts, the second is news for some minutes.
-  if (!isHouseSilent && servedBefore === undefined) return null;
+  const isPrimarySiteDown = picture.alarms.some(({ code }) => code === 'houseSilent');
+  // A primary site outage is shown for as long as it lasts, and a change of node for a few minutes.
+  if (!isPrimarySiteDown && servedBefore === undefined) return null;
   return (
     <div className="strip strip-warn" role="status">
-      {t(isHouseSilent ? 'link.movedToDr' : 'link.moved', {
+      {t(isPrimarySiteDown ? 'link.movedToDr' : 'link.moved', {
         before: servedBefore?.toUpperCase() ?? '',
         now: picture.node.toUpperCase(),
       })}

@@ -1,24 +1,27 @@
-/** The live picture in the page (web-admin/site-state/model/page-link.ts). */
+/** Connects the page to the live site snapshot (web-admin/live/page-link.ts). */
 import { useSyncExternalStore } from 'react';
 import { PageLink, type PageState } from '../site-state/model/page-link.ts';
 import { currentRoute } from './route.ts';
 
-const WATCH_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
-/** A wall board hangs where no browser knows whether somebody looks; behind other pages, that of a phone waits for calls. */
-const STAYS = new Set(['wall', 'seat']);
+/**
+ * Pages that keep their stream while hidden: a wall board's browser cannot tell whether it is being watched, and the
+ * seat page waits for calls in the background.
+ */
+const BACKGROUND_ROUTES = new Set(['wall', 'seat']);
 
 const listeners = new Set<() => void>();
 let watch: number | undefined;
 
 const link = new PageLink({
-  open: (hear) => {
+  open: (onEvent) => {
     const source = new EventSource('/api/stream');
     for (const name of ['picture', 'beat', 'over'] as const)
       source.addEventListener(name, (event: MessageEvent<string>) => {
-        // Left open, the browser would connect again by itself.
+        // Close the source, or the browser would reconnect automatically.
         if (name === 'over') source.close();
-        hear(name, event.data);
+        onEvent(name, event.data);
       });
     return {
       get isRefused() {
@@ -30,17 +33,17 @@ const link = new PageLink({
     };
   },
   nowMs: () => Date.now(),
-  isSeen: () => !document.hidden || STAYS.has(currentRoute()),
+  isSeen: () => !document.hidden || BACKGROUND_ROUTES.has(currentRoute()),
   onChange: () => {
     for (const listener of listeners) listener();
   },
 });
 
-const look = (): void => {
-  link.look();
+const poll = (): void => {
+  link.poll();
 };
 
-/** After a refusal, when there is a session all the same. */
+/** Reopens a rejected stream after the session has been found valid. */
 export function reopenLive(): void {
   link.reopen();
 }
@@ -48,12 +51,12 @@ export function reopenLive(): void {
 export function startLive(): void {
   if (watch !== undefined) return;
   link.start();
-  watch = window.setInterval(look, WATCH_MS);
-  document.addEventListener('visibilitychange', look);
+  watch = window.setInterval(poll, POLL_INTERVAL_MS);
+  document.addEventListener('visibilitychange', poll);
 }
 
 export function stopLive(): void {
-  document.removeEventListener('visibilitychange', look);
+  document.removeEventListener('visibilitychange', poll);
   window.clearInterval(watch);
   watch = undefined;
   link.stop();
@@ -64,17 +67,20 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Whoever uses it is drawn anew with each beat of the stream: never what stands around a page. */
+/** Returns the live state. The component re-renders on every heartbeat, so do not use this in one that wraps a page. */
 export function useLive(): PageState {
   return useLivePart((state) => state);
 }
 
-/** @param part that changes seldom: nothing is drawn anew before it does */
+/**
+ * Returns part of the live state and re-renders only when that part changes.
+ * @param part Selects a value that changes rarely.
+ */
 export function useLivePart<T>(part: (state: PageState) => T): T {
   return useSyncExternalStore(subscribe, () => part(link.state));
 }
 
-/** The clock of the nodes, not that of this desk. */
+/** Returns the current time by the nodes' clock rather than the browser's. */
 export function nodeNowMs(): number {
   return Date.now() + link.state.skewMs;
 }

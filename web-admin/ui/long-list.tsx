@@ -1,19 +1,19 @@
 /**
- * A list that is read page by page, the newest first, and says whether there is more: one that ended silently would say that
- * nothing older was there.
+ * A paginated list, newest first. It states whether older entries exist, so that a truncated list is not mistaken for a
+ * complete one.
  */
 import { App, Button } from 'antd';
 import { useCallback, useState, type ReactNode } from 'react';
 import { errorText } from './error-text.ts';
 import { useTexts } from './i18n.tsx';
-import { useAsked, type Asked } from './use-query.ts';
+import { useQuery, type QueryState } from './use-query.ts';
 
-/** Entries of a page; whoever reads asks for as many. */
-export const PAGE = 200;
+/** The page size, which `read` must use as its limit. */
+export const PAGE_SIZE = 200;
 
 export interface LongList<T> {
-  /** Of the first page. */
-  readonly asked: Asked<readonly T[]>;
+  /** State of the query for the first page. */
+  readonly asked: QueryState<readonly T[]>;
   readonly again: () => void;
   readonly found: readonly T[];
   readonly isWhole: boolean;
@@ -21,37 +21,38 @@ export interface LongList<T> {
 }
 
 interface Older<T> {
-  /** The first page that they belong to: when that is another one, they are no more. */
+  /** The first page that these entries follow. They are discarded when it is reloaded. */
   readonly than: readonly T[] | undefined;
   readonly entries: readonly T[];
   readonly isWhole: boolean;
 }
 
 /**
- * @param read what is older than `last`, which may be among it; the same function as long as the question is the same
- * (useCallback)
+ * Loads a list page by page.
+ * @param read Returns the entries older than `last`, possibly including it. Must keep its identity while the query is
+ *   the same (`useCallback`).
  */
 export function useLongList<T>(
   read: (last: T | undefined) => Promise<readonly T[]>,
   idOf: (one: T) => string,
 ): LongList<T> {
-  const [asked, again] = useAsked(useCallback(() => read(undefined), [read]));
+  const [asked, again] = useQuery(useCallback(() => read(undefined), [read]));
   const { value } = asked;
   const [more, setMore] = useState<Older<T>>();
   const older = more?.than === value ? more : undefined;
   const found = [...(value ?? []), ...(older?.entries ?? [])];
-  const isWhole = older?.isWhole ?? (value?.length ?? PAGE) < PAGE;
+  const isWhole = older?.isWhole ?? (value?.length ?? PAGE_SIZE) < PAGE_SIZE;
   const readOlder = async (): Promise<void> => {
     const next = await read(found.at(-1));
     const known = new Set(found.map(idOf));
     const entries = [...(older?.entries ?? []), ...next.filter((one) => !known.has(idOf(one)))];
-    setMore({ than: value, entries, isWhole: next.length < PAGE });
+    setMore({ than: value, entries, isWhole: next.length < PAGE_SIZE });
   };
   return { asked, again, found, isWhole, readOlder };
 }
 
-/** Stands below the list. */
-export function OlderOnes({
+/** The footer of the list: a button that loads older entries, or a note that there are none. */
+export function LoadOlder({
   isWhole,
   readOlder,
 }: Pick<LongList<unknown>, 'isWhole' | 'readOlder'>): ReactNode {

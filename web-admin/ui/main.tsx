@@ -1,4 +1,4 @@
-/** The pages: one application, the same from whichever node serves it. */
+/** Entry point of the browser application, which is the same on every node. */
 import { App as AntApp, ConfigProvider, theme } from 'antd';
 import enUS from 'antd/locale/en_US';
 import zhCN from 'antd/locale/zh_CN';
@@ -10,8 +10,8 @@ import { nonce } from './style-nonce.ts';
 import { Gate } from './gate.tsx';
 import './panel.css';
 
-/** A wish of this browser; nothing depends on it. */
-function kept<T extends string>(name: string, values: readonly T[], otherwise: T): T {
+/** Reads a display preference from local storage. */
+function readPreference<T extends string>(name: string, values: readonly T[], otherwise: T): T {
   const value = window.localStorage.getItem(`wardline.${name}`);
   return values.find((one) => one === value) ?? otherwise;
 }
@@ -19,7 +19,7 @@ function kept<T extends string>(name: string, values: readonly T[], otherwise: T
 const COLOURS = { colorPrimary: '#2aa198', colorInfo: '#2aa198', borderRadius: 8, fontSize: 14 };
 const FONT =
   'system-ui, -apple-system, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "WenQuanYi Micro Hei", sans-serif';
-/** For eyes that have been open all night: no white, and no grey that cannot be read. */
+/** Dark theme for night shifts: no pure white and no low-contrast grey. */
 const DARK = {
   ...COLOURS,
   colorBgBase: '#0d141c',
@@ -31,7 +31,7 @@ const DARK = {
   colorTextDescription: 'rgba(255,255,255,0.66)',
   colorTextPlaceholder: 'rgba(255,255,255,0.6)',
   colorPrimary: '#128a7f',
-  // Made by the library, it would be too light for white words.
+  // The library's derived hover colour would be too light for white text.
   colorPrimaryHover: '#0f766e',
   colorLink: '#5fd0c3',
 };
@@ -47,12 +47,12 @@ const LIGHT = {
 
 const DARK_SIDE = '#0d141c';
 
-/** Who has asked the computer for stillness gets it here, too (WCAG 2.3.3). */
-const isStill = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+/** Respects the user's reduced-motion preference (WCAG 2.3.3). */
+const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 function Root(): ReactNode {
-  const [language, setLanguage] = useState<Language>(() => kept('language', ['zh', 'en'], 'zh'));
-  const [isDark, setDark] = useState(() => kept('theme', ['dark', 'light'], 'dark') === 'dark');
+  const [language, setLanguage] = useState<Language>(() => readPreference('language', ['zh', 'en'], 'zh'));
+  const [isDark, setDark] = useState(() => readPreference('theme', ['dark', 'light'], 'dark') === 'dark');
   const changeLanguage = useCallback((next: Language) => {
     window.localStorage.setItem('wardline.language', next);
     document.documentElement.lang = next === 'zh' ? 'zh-CN' : 'en';
@@ -65,12 +65,13 @@ function Root(): ReactNode {
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
   document.documentElement.dataset['theme'] = isDark ? 'dark' : 'light';
   const sideColour = isDark ? DARK_SIDE : '#ffffff';
-  const look = useMemo(
+  const themeConfig = useMemo(
     () => ({
-      // The style sheet of all components comes as a file: made here, it cost a third of the first picture.
+      // Component styles are shipped as a static file. Generating them at run time took a third of the time to first
+      // render.
       zeroRuntime: true,
       algorithm: isDark ? theme.darkAlgorithm : theme.defaultAlgorithm,
-      token: { ...(isDark ? DARK : LIGHT), fontFamily: FONT, motion: !isStill },
+      token: { ...(isDark ? DARK : LIGHT), fontFamily: FONT, motion: !prefersReducedMotion },
       components: {
         Layout: { siderBg: sideColour, headerBg: sideColour },
         Tabs: isDark ? { itemSelectedColor: '#5fd0c3', itemHoverColor: '#5fd0c3' } : {},
@@ -88,7 +89,7 @@ function Root(): ReactNode {
     <ConfigProvider
       button={{ autoInsertSpace: false }}
       csp={{ nonce }}
-      theme={look}
+      theme={themeConfig}
       locale={language === 'zh' ? zhCN : enUS}
     >
       <AntApp>

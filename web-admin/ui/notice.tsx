@@ -1,10 +1,10 @@
-/** The states of a page that has nothing to show yet, or no more. */
+/** Loading, empty and error states of a page. */
 import { Alert, Button, Empty, Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import type { ApiError } from './api.ts';
 import { knownErrorText } from './error-text.ts';
-import { fixText, useSpoken, useTexts } from './i18n.tsx';
-import type { Asked } from './use-query.ts';
+import { fixText, useI18n, useTexts } from './i18n.tsx';
+import type { QueryState } from './use-query.ts';
 
 export function ErrorNotice({
   error,
@@ -13,7 +13,7 @@ export function ErrorNotice({
   readonly error: ApiError;
   readonly again?: () => void;
 }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { code, message, action } = error.body;
   const known = knownErrorText(t, error.body);
   return (
@@ -27,7 +27,7 @@ export function ErrorNotice({
           {known === undefined ? action : null} <span className="code">{code}</span>
           {(error.body.fields ?? []).map(({ path, problem, fix }) => (
             <div key={`${path} ${problem}`}>
-              {/* Of a request, the problem is in the words of the checking library; and always in English. */}
+              {/* Request problems are worded by the validation library, and all problems are in English, so those cases show only the fix. */}
               <b>{path}</b>{' '}
               {code === 'PANEL_BAD_REQUEST' || language !== 'en'
                 ? fixText(language, fix)
@@ -41,8 +41,8 @@ export function ErrorNotice({
   );
 }
 
-export function Shown<T>(props: {
-  readonly asked: Asked<T>;
+export function QueryResult<T>(props: {
+  readonly asked: QueryState<T>;
   readonly again: () => void;
   readonly isEmpty?: (value: T) => boolean;
   readonly emptyText?: string;

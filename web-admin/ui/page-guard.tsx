@@ -1,16 +1,16 @@
-/** A page that cannot be shown takes neither the way to the others nor the news of the site with it. */
+/** An error boundary that keeps navigation and site status working when a page fails. */
 import { Alert, Button } from 'antd';
 import { Component, lazy, useEffect, useState, type ComponentType, type ReactNode } from 'react';
-import { hasBegun } from './unsaved-input.ts';
+import { hasUnsavedInput } from './unsaved-input.ts';
 import { useTexts } from './i18n.tsx';
 import type { TextKey } from './texts-zh.ts';
 
-const LOOK_MS = 2000;
+const POLL_INTERVAL_MS = 2000;
 
 class NotFetched extends Error {}
 
-/** A page, or a part of one, that is fetched when somebody goes there. */
-export function fetched<P extends object>(
+/** Wraps a page or component that is loaded on first use. */
+export function lazyPage<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
 ): ComponentType<P> {
   return lazy(() =>
@@ -24,25 +24,28 @@ function reload(): void {
   window.location.reload();
 }
 
-/** The browser does not ask again for what it did not get; and after an upgrade its name is another one. */
-function Failed({ isFetched, text, reloadMs }: Look & { readonly isFetched: boolean }): ReactNode {
+/**
+ * Shows the failure and offers a reload. A reload is needed because the browser does not retry a failed module, and an
+ * upgrade changes module names.
+ */
+function Failed({ isFetched, text, reloadMs }: FallbackProps & { readonly isFetched: boolean }): ReactNode {
   const t = useTexts();
-  const [isLoss] = useState(hasBegun);
-  const lookMs = reloadMs ?? (isFetched ? undefined : LOOK_MS);
+  const [isLoss] = useState(hasUnsavedInput);
+  const intervalMs = reloadMs ?? (isFetched ? undefined : POLL_INTERVAL_MS);
   useEffect(() => {
-    if (lookMs === undefined) return undefined;
+    if (intervalMs === undefined) return undefined;
     const timer = window.setInterval(() => {
       fetch('/healthz').then(
         ({ ok }) => {
-          if (ok && !hasBegun()) reload();
+          if (ok && !hasUnsavedInput()) reload();
         },
         () => undefined,
       );
-    }, lookMs);
+    }, intervalMs);
     return () => {
       window.clearInterval(timer);
     };
-  }, [lookMs]);
+  }, [intervalMs]);
   return (
     <Alert
       showIcon
@@ -54,18 +57,18 @@ function Failed({ isFetched, text, reloadMs }: Look & { readonly isFetched: bool
   );
 }
 
-interface Look {
-  /** What is said of a part of a page; without it, of the whole. */
+interface FallbackProps {
+  /** The message for a failed component. Without it, the message for a whole page is shown. */
   readonly text?: TextKey;
-  /** After which all is loaded anew by itself. Without it, what has failed while it was drawn waits for somebody. */
+  /** Delay before an automatic reload. Without it, a rendering error waits for the user. */
   readonly reloadMs?: number;
 }
 
-interface Props extends Look {
+interface Props extends FallbackProps {
   readonly children: ReactNode;
 }
 
-/** Give it another `key` for another page. */
+/** The error boundary. Give it a different `key` for each page to reset it. */
 export class PageGuard extends Component<Props, { readonly error?: unknown }> {
   override state: { readonly error?: unknown } = {};
 
@@ -75,7 +78,11 @@ export class PageGuard extends Component<Props, { readonly error?: unknown }> {
 
   override render(): ReactNode {
     const { error } = this.state;
-    const { children, ...look } = this.props;
-    return error === undefined ? children : <Failed {...look} isFetched={!(error instanceof NotFetched)} />;
+    const { children, ...fallback } = this.props;
+    return error === undefined ? (
+      children
+    ) : (
+      <Failed {...fallback} isFetched={!(error instanceof NotFetched)} />
+    );
   }
 }

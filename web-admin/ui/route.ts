@@ -1,4 +1,4 @@
-/** Which page is shown: behind the "#" of the address, where no server and no log sees it. */
+/** Client-side routing. The route is kept in the URL fragment, which never reaches a server or its logs. */
 import { useSyncExternalStore } from 'react';
 
 function subscribe(listener: () => void): () => void {

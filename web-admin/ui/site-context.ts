@@ -1,4 +1,4 @@
-/** What every page needs to know: who is logged in, the zone, names for ids. */
+/** Context shared by all pages: the logged-in account, the time zone and display names for IDs. */
 import { createContext, useContext } from 'react';
 import type { AccountView, SessionView } from '../features/login/api.ts';
 import type { SettingsView } from '../features/settings/api.ts';
@@ -10,7 +10,7 @@ export interface SiteContext {
   readonly settings: SettingsView;
   readonly directory: Directory;
   readonly setSession: (session: SessionView) => void;
-  /** Names and duties have been changed here. */
+  /** Reloads the settings and directory after a change. */
   readonly refresh: () => void;
   readonly isDark: boolean;
 }
@@ -31,7 +31,7 @@ export function departmentName(directory: Directory, id: string | null, language
   return directory.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
 }
 
-export function callTakerName(directory: Directory, id: string | null): string {
+export function agentName(directory: Directory, id: string | null): string {
   if (id === null) return '';
-  return directory.callTakers.find((one) => one.id === id)?.name ?? id;
+  return directory.agents.find((one) => one.id === id)?.name ?? id;
 }

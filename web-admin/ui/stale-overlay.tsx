@@ -1,11 +1,11 @@
 /**
- * Around every page that shows the live picture. While that is not live, the page is dimmed and its clocks stand still
- * (useNow); since when it is so stands above it (LinkStrip).
+ * Wraps every page that shows the site snapshot. While the data is not live, the page is dimmed and its timers are
+ * frozen (`useNow`), and `LinkStrip` shows since when.
  */
 import type { ReactNode } from 'react';
 import { useLive } from './live.ts';
 
-export function StillPicture({ children }: { readonly children: ReactNode }): ReactNode {
+export function StaleOverlay({ children }: { readonly children: ReactNode }): ReactNode {
   const { picture, link } = useLive();
   const isMissing = picture === undefined && link === 'lost';
   const isOld = picture !== undefined && link !== 'open';

@@ -1,11 +1,11 @@
 /**
- * Every style sheet that a library makes at run time gets the nonce of the page. antd takes it by its configuration, its
- * measuring of scroll bars does not (@rc-component/util, getScrollBarSize), and one blocked sheet is one error in the
- * console of everybody. Scripts get none.
+ * Adds the page's CSP nonce to every style element that a library creates at run time. antd takes the nonce from its
+ * configuration, but its scroll bar measurement does not (@rc-component/util, getScrollBarSize), and each blocked style
+ * sheet logs a console error. Scripts do not get the nonce.
  */
 export const nonce = document.querySelector<HTMLMetaElement>('meta[property="csp-nonce"]')?.nonce ?? '';
 
-// The deprecation is of names with capitals.
+// The deprecation applies only to the overload for deprecated tag names.
 // eslint-disable-next-line @typescript-eslint/no-deprecated
 const createElement = document.createElement.bind(document);
 

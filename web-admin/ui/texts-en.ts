@@ -222,7 +222,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'loss.partnerBusy':
     'Node {node} has more calls than it can serve already: many who call then would be refused.',
   'loss.partnerDraining': 'Node {node} takes no new calls but emergencies: somebody has ordered it.',
-  'loss.partnerIsland':
+  'loss.partnerIsolated':
     'Node {node} was switched on alone, or is fenced: it would save nothing, and register at no carrier.',
   'loss.quorumKept': '{left} of {all} voters would be left: changes can still be saved.',
   'loss.quorumLost': 'Only {left} of {all} voters would be left: nothing could be changed; calls go on.',
@@ -464,7 +464,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'records.emergencies': 'Emergencies',
   'records.search': 'Search',
   'records.opened': 'Began',
-  'records.callTaker': 'Call-taker',
+  'records.agent': 'Call-taker',
   'records.talked': 'Talked',
   'records.end': 'End',
   'records.open': 'goes on',
@@ -555,7 +555,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'seatState.talking': 'talking',
   'seatState.wrapUp': 'wrapping up',
   'seatState.unreachable': 'phone not registered',
-  'people.callTakers': 'Call-takers',
+  'people.agents': 'Call-takers',
   'people.in': 'logged in',
   'people.out': 'not logged in',
   'people.add': 'New call-taker',
@@ -581,7 +581,7 @@ export const en: Readonly<Record<TextKey, string>> = {
     'Node {node} alone rings the seats of {department}. If the nodes lose each other, callers at the other node reach nobody there: let a seat of that node serve it, too.',
   'people.oneSidedEmergencies':
     'Node {node} alone rings the seats that take emergencies of {department}. If the nodes lose each other, only ordinary seats are left at the other node: let a seat of that node take emergencies, too.',
-  'seatPage.noCallTaker':
+  'seatPage.noAgent':
     'This account belongs to no call-taker. Ask operations or the duty manager to enter it under Seats and people.',
   'seatPage.where': 'Which phone do you sit at?',
   'seatPage.stillIn': '{name} is still logged in; you take over',
@@ -765,7 +765,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'approval.refuse': 'Refuse',
   'approval.none': 'Nothing to approve',
   'approvalAction.general': '{subject}',
-  'approvalAction.endIsland': 'Node {subject} may do everything: the DR site does not serve the hospital',
+  'approvalAction.endIsolation': 'Node {subject} may do everything: the DR site does not serve the hospital',
   'approvalState.pending': 'pending',
   'approvalState.approved': 'approved',
   'approvalState.refused': 'refused',
@@ -796,7 +796,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   'role.dutyManager': 'Duty manager',
   'role.supervisor': 'Supervisor',
   'role.complianceOfficer': 'Compliance officer',
-  'role.callTaker': 'Call-taker',
+  'role.agent': 'Call-taker',
   'role.auditor': 'Auditor',
   'role.wallBoard': 'Wall board',
   'role.integration': 'Integration',
@@ -840,8 +840,8 @@ export const en: Readonly<Record<TextKey, string>> = {
   'audit.callsKept': '{from} → {to}: {kept} calls went on, {lost} lost, {tookMs} ms',
   'audit.promptReplaced': 'prompt replaced',
   'audit.promptReset': 'built-in prompt again',
-  'audit.callTakerChanged': 'call-taker changed',
-  'audit.callTakerRemoved': 'call-taker removed',
+  'audit.agentChanged': 'call-taker changed',
+  'audit.agentRemoved': 'call-taker removed',
   'audit.seatChanged': 'seat changed',
   'audit.seatLogin': 'login at a phone',
   'outcome.done': 'done',

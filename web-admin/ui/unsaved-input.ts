@@ -1,38 +1,41 @@
 /**
- * What somebody has begun to fill in: a look at another page loses nothing. It lies in the memory of this page alone: it
- * may have numbers of callers, and what a browser stores stays there when its user has gone.
+ * Keeps unsaved form input across navigation within the panel. It is held only in memory, because it may contain
+ * callers' numbers and browser storage persists after the user has left.
  */
 
-interface Begun {
+interface UnsavedInput {
   readonly accountId: string;
   readonly value: unknown;
-  /** Nobody need be asked before it is gone: the server has it as well, or it is soon typed again. */
+  /** True if it may be discarded without a warning, because the server also has it or it is quick to retype. */
   readonly isKept: boolean;
 }
 
-const begun = new Map<string, Begun>();
+const unsavedInputs = new Map<string, UnsavedInput>();
 
-/** Also on another page: the browser asks before all is gone. */
+/** Makes the browser ask for confirmation before unloading, even if the user has since moved to another page. */
 function warn(event: BeforeUnloadEvent): void {
   event.preventDefault();
 }
 
-/** @returns undefined when nothing was begun, or by somebody else */
-export function findBegun(what: string, accountId: string): unknown {
-  const found = begun.get(what);
+/** Returns the unsaved input, or undefined if there is none or it belongs to another account. */
+export function findUnsavedInput(what: string, accountId: string): unknown {
+  const found = unsavedInputs.get(what);
   return found?.accountId === accountId ? found.value : undefined;
 }
 
-/** Loading the page anew would lose it. */
-export function hasBegun(): boolean {
-  return begun.size > 0;
+/** Returns true if a reload would lose unsaved input. */
+export function hasUnsavedInput(): boolean {
+  return unsavedInputs.size > 0;
 }
 
-/** @param value undefined: there is nothing any more */
-export function keepBegun(what: string, accountId: string, value: unknown, isKept = false): void {
-  if (value === undefined) begun.delete(what);
-  else begun.set(what, { accountId, value, isKept });
-  const isAtRisk = [...begun.values()].some((one) => !one.isKept);
+/**
+ * Stores unsaved input.
+ * @param value Undefined clears the entry.
+ */
+export function keepUnsavedInput(what: string, accountId: string, value: unknown, isKept = false): void {
+  if (value === undefined) unsavedInputs.delete(what);
+  else unsavedInputs.set(what, { accountId, value, isKept });
+  const isAtRisk = [...unsavedInputs.values()].some((one) => !one.isKept);
   if (isAtRisk) window.addEventListener('beforeunload', warn);
   else window.removeEventListener('beforeunload', warn);
 }

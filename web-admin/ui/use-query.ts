@@ -1,11 +1,11 @@
-/** What is asked once, or again when somebody wants it: with its states, so that a page can show each of them. */
+/** A hook that runs a query once or on demand and exposes its loading, done and failed states. */
 import { useCallback, useEffect, useState } from 'react';
 import { ApiError } from './api.ts';
 
-export type Asked<T> =
+export type QueryState<T> =
   | { readonly state: 'loading'; readonly value?: T }
   | { readonly state: 'done'; readonly value: T }
-  /** What was known before is still shown. */
+  /** The previous value stays available after a failure. */
   | { readonly state: 'failed'; readonly error: ApiError; readonly value?: T };
 
 export function toApiError(error: unknown): ApiError {
@@ -17,20 +17,19 @@ export function toApiError(error: unknown): ApiError {
 const LOADING = { state: 'loading' } as const;
 
 /**
- * What was answered to another question is never shown.
- *
- * @param ask the same function as long as the question is the same (useCallback)
+ * Runs a query and returns its state and a function that repeats it. The result of a different query is never returned.
+ * @param query Must keep its identity while the query is the same (`useCallback`).
  */
-export function useAsked<T>(ask: () => Promise<T>): readonly [Asked<T>, () => void] {
-  const [known, setKnown] = useState<{ readonly of: typeof ask; readonly asked: Asked<T> }>();
+export function useQuery<T>(query: () => Promise<T>): readonly [QueryState<T>, () => void] {
+  const [known, setKnown] = useState<{ readonly of: typeof query; readonly asked: QueryState<T> }>();
   const [round, setRound] = useState(0);
   useEffect(() => {
     let isCurrent = true;
-    const settle = (next: (before: Asked<T>) => Asked<T>): void => {
+    const settle = (next: (before: QueryState<T>) => QueryState<T>): void => {
       if (isCurrent)
-        setKnown((before) => ({ of: ask, asked: next(before?.of === ask ? before.asked : LOADING) }));
+        setKnown((before) => ({ of: query, asked: next(before?.of === query ? before.asked : LOADING) }));
     };
-    ask().then(
+    query().then(
       (value) => {
         settle(() => ({ state: 'done', value }));
       },
@@ -42,9 +41,9 @@ export function useAsked<T>(ask: () => Promise<T>): readonly [Asked<T>, () => vo
     return () => {
       isCurrent = false;
     };
-  }, [ask, round]);
+  }, [query, round]);
   const again = useCallback(() => {
     setRound((before) => before + 1);
   }, []);
-  return [known?.of === ask ? known.asked : LOADING, again];
+  return [known?.of === query ? known.asked : LOADING, again];
 }

@@ -1,4 +1,7 @@
-/** The name of the tab: which page it is (WCAG 2.4.2), and whether an emergency waits while something else is in front of it. */
+/**
+ * Sets the tab title to the page name (WCAG 2.4.2), with a marker while an emergency is waiting so that it shows in a
+ * background tab.
+ */
 import { useEffect } from 'react';
 import { useLivePart } from './live.ts';
 

@@ -1,38 +1,38 @@
-/** Runs the queues of this node: keeps their state, wakes them when time does something, hands on what they decide. */
+/** The ACD of this node: holds the queue state, runs its timers and forwards its decisions. */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
-import { moveTimes } from '../calls/model/clock-offset.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { DispatchSettings } from './model/dispatch-settings.js';
 import { nextDispatchState, openDispatch } from './model/dispatch-state.js';
 import type { DispatchEffect, DispatchEvent, DispatchState } from './model/dispatch-types.js';
-import { nextDispatchDeadline } from './model/pass-time.js';
+import { nextDispatchDeadline } from './model/queue-deadlines.js';
 import { isFree, type Seat } from './model/seat.js';
 import type { QueueMessage } from './model/queue-messages.js';
 
-export interface DispatcherOptions {
+export interface AcdOptions {
   readonly node: string;
   readonly settings: DispatchSettings;
   readonly clock: Clock;
   readonly log: Log;
-  readonly facts: Pick<LiveFactsPort, 'put' | 'remove'>;
-  /** For the partner: our callers and seats as they are now. */
-  readonly onTell: (message: QueueMessage) => void;
+  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove'>;
+  /** Publishes changes to local queue entries and seats to the partner. */
+  readonly onPublish: (message: QueueMessage) => void;
   readonly onEffect: (effect: DispatchEffect) => void;
 }
 
-export class Dispatcher {
-  readonly #options: DispatcherOptions;
+export class Acd {
+  readonly #options: AcdOptions;
   readonly #events: DispatchEvent[] = [];
   #state: DispatchState;
   #timer: Timer | undefined;
-  /** What the timer was set for. */
+  /** The state for which the timer was last set. */
   #timed: DispatchState | undefined;
-  /** The moment of the last step: what fell due since is still to be done. */
+  /** Time of the last step. Deadlines after it have not been handled yet. */
   #steppedWallMs = 0;
   #isRunning = false;
 
-  constructor(options: DispatcherOptions) {
+  constructor(options: AcdOptions) {
     this.#options = options;
     this.#state = openDispatch(options.node, options.settings);
   }
@@ -41,7 +41,7 @@ export class Dispatcher {
     return this.#state;
   }
 
-  /** What an effect brings about comes after the effects of the event before it. */
+  /** Applies an event. An event raised by an effect is processed after all effects of the current event. */
   apply(event: DispatchEvent): void {
     this.#events.push(event);
     if (this.#isRunning) return;
@@ -56,9 +56,9 @@ export class Dispatcher {
 
   onClockSet(byMs: number): void {
     const before = this.#state;
-    this.#state = { ...moveTimes(before, byMs), settings: before.settings };
+    this.#state = { ...shiftTimestamps(before, byMs), settings: before.settings };
     this.#steppedWallMs += byMs;
-    this.#keepEntries(before.entries, this.#state.entries);
+    this.#persistEntries(before.entries, this.#state.entries);
     this.#arm();
   }
 
@@ -67,19 +67,20 @@ export class Dispatcher {
   }
 
   #step(event: DispatchEvent): void {
-    const { clock, log, onEffect, onTell } = this.#options;
+    const { clock, log, onEffect, onPublish } = this.#options;
     const before = this.#state;
     this.#steppedWallMs = clock.wallMs();
     const { state, effects } = nextDispatchState(before, event, this.#steppedWallMs);
     this.#state = state;
-    // What a seat of the partner's did goes first: the entry that it rang for must not be gone before (rule 16).
+    // Report on a seat rung for the partner first, while the entry that it rang for still exists (rule 16).
     for (const effect of effects) if (effect.kind === 'rang') onEffect(effect);
-    // Between two messages the partner must not see more free seats than there are: it would give away the reserve.
+    // Publish busy seats before free ones. If the partner briefly saw too many free seats, it would use up the
+    // emergency reserve.
     const seats = this.#findChanged(before.seats, state.seats);
-    for (const seat of seats) if (!isFree(seat)) onTell({ kind: 'seat', seat });
-    this.#keepEntries(before.entries, state.entries);
-    for (const seat of seats) if (isFree(seat)) onTell({ kind: 'seat', seat });
-    if (event.kind === 'callHandled') this.#tellHandling(event.departmentId);
+    for (const seat of seats) if (!isFree(seat)) onPublish({ kind: 'seat', seat });
+    this.#persistEntries(before.entries, state.entries);
+    for (const seat of seats) if (isFree(seat)) onPublish({ kind: 'seat', seat });
+    if (event.kind === 'callHandled') this.#publishHandlingTimes(event.departmentId);
     for (const effect of effects) {
       if (effect.kind === 'ignored')
         log.debug({ event: effect.event, why: effect.why }, 'queue has nothing to do');
@@ -87,39 +88,39 @@ export class Dispatcher {
     }
   }
 
-  /** Places in the queue are facts, not memories of this process. The partner keeps its own. */
-  #keepEntries(before: DispatchState['entries'], now: DispatchState['entries']): void {
+  /** Writes changed local queue entries to live state and publishes them. The partner stores its own entries. */
+  #persistEntries(before: DispatchState['entries'], now: DispatchState['entries']): void {
     if (before === now) return;
-    const { node, facts, onTell } = this.#options;
+    const { node, facts, onPublish } = this.#options;
     for (const entry of Object.values(now))
       if (before[entry.callId] !== entry && entry.mediaNode === node) {
         facts.put('queueEntry', entry.callId, entry);
-        onTell({ kind: 'entry', entry });
+        onPublish({ kind: 'entry', entry });
       }
     for (const { callId, mediaNode } of Object.values(before))
       if (now[callId] === undefined && mediaNode === node) {
         facts.remove('queueEntry', callId);
-        onTell({ kind: 'entryGone', callId });
+        onPublish({ kind: 'entryGone', callId });
       }
   }
 
-  /** Of the seats that this node dispatches. */
+  /** Returns the changed seats among those that this node dispatches. */
   #findChanged(before: DispatchState['seats'], now: DispatchState['seats']): readonly Seat[] {
     if (before === now) return [];
     const { node } = this.#options;
     return Object.values(now).filter((seat) => seat.dispatchNode === node && before[seat.seatId] !== seat);
   }
 
-  /** What the partner has told is not told back. */
-  #tellHandling(departmentId: string): void {
+  /** Publishes handling times after a local call. Updates received from the partner are not echoed back. */
+  #publishHandlingTimes(departmentId: string): void {
     const times = this.#state.handling[departmentId];
-    if (times !== undefined) this.#options.onTell({ kind: 'handling', departmentId, times });
+    if (times !== undefined) this.#options.onPublish({ kind: 'handling', departmentId, times });
   }
 
   #arm(): void {
     const { clock } = this.#options;
     const [now, timed] = [this.#state, this.#timed];
-    // Most events are of seats, for which no time runs.
+    // Most events change only seats, which have no deadlines.
     if (now.entries === timed?.entries && now.asked === timed.asked && now.settings === timed.settings)
       return;
     this.#timed = now;

@@ -1,37 +1,37 @@
 /**
- * Who has called before his department closed is served as long as somebody is logged in there. After that nobody would come any
- * more: whoever stands in for the department has him, or he hears that it is closed.
+ * Handles callers who are still queued when their department closes. They keep waiting while any agent is logged in
+ * there. After that they move to the covering department or hear the closed announcement.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import { planClosing } from '../routing/model/plan-route.js';
 import type { DispatchState } from '../acd/model/dispatch-types.js';
 import type { LocalTime } from '../routing/model/business-hours.js';
-import type { RoutingDocument } from '../routing/model/routing-types.js';
-import type { RunningCall } from '../calls/call-session.js';
+import type { RoutingConfig } from '../routing/model/routing-types.js';
+import type { CallSession } from '../calls/call-session.js';
 
-export interface ClosingTimeOptions {
-  readonly routing: () => RoutingDocument;
+export interface AfterHoursOptions {
+  readonly routing: () => RoutingConfig;
   readonly now: () => LocalTime;
   readonly queue: () => Pick<DispatchState, 'node' | 'entries' | 'seats'>;
-  /** By call id. */
-  readonly running: () => ReadonlyMap<string, Pick<RunningCall, 'state' | 'apply'>>;
+  /** Active calls, keyed by call ID. */
+  readonly running: () => ReadonlyMap<string, Pick<CallSession, 'state' | 'apply'>>;
   readonly clock: Clock;
 }
 
-/** Hours are given in minutes. */
-const LOOK_EVERY_MS = 60_000;
+/** Business hours have a resolution of one minute. */
+const POLL_INTERVAL_MS = 60_000;
 
-export class ClosingTime {
-  readonly #options: ClosingTimeOptions;
+export class AfterHours {
+  readonly #options: AfterHoursOptions;
   #timer: Timer | undefined;
 
-  constructor(options: ClosingTimeOptions) {
+  constructor(options: AfterHoursOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#timer = this.#options.clock.schedule(LOOK_EVERY_MS, () => {
-      this.#look();
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
+      this.#poll();
       this.start();
     });
   }
@@ -40,7 +40,7 @@ export class ClosingTime {
     this.#timer?.cancel();
   }
 
-  #look(): void {
+  #poll(): void {
     const { routing, now, queue, running } = this.#options;
     const { node, entries, seats } = queue();
     const staffed = new Set(

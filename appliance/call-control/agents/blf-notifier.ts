@@ -1,99 +1,102 @@
 /**
- * Phones that watch seats: a lamp for each colleague (RFC 4235), and for who waits to be called back in the departments of
- * the seat (RFC 3842). What a subscription was told last is remembered, so that a phone hears of changes alone.
+ * Notifies subscribed phones: BLF for colleagues' seats (RFC 4235) and MWI for pending callbacks in the seat's
+ * departments (RFC 3842). The last state sent on each subscription is remembered so that only changes are notified.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Notice, SignallingPort } from '../ports/signalling-port.js';
-import { dialogInfo, messageSummary, type LampState } from './model/blf-notifications.js';
+import { dialogInfo, messageSummary, type BlfState } from './model/blf-notifications.js';
 
-export interface WatchersOptions {
+export interface BlfNotifierOptions {
   readonly signalling: Pick<SignallingPort, 'notify'>;
-  /** Seat by what is dialled to reach it. */
+  /** Returns the ID of the seat with this extension. */
   readonly findSeat: (extension: string) => string | undefined;
   readonly calls: () => readonly CallState[];
-  /** Of the seats that ring for who is called back. */
+  /** Returns the seats that are ringing for callbacks. */
   readonly ringingForCallbacks: () => readonly string[];
-  /** In a call at the partner. */
+  /** Whether the seat is in a call on the partner. */
   readonly isBusyElsewhere: (seatId: string) => boolean;
-  /** Who waits to be called back, in the departments of the seat. */
+  /** Returns the number of pending callbacks in the seat's departments. */
   readonly callbacksFor: (seatId: string) => number;
-  /** Other seats than before ring for calls of this node: the partner has lamps, too. */
+  /** Called when the set of seats ringing for local calls changes, because the partner has BLF subscribers too. */
   readonly onRinging: (seatIds: readonly string[]) => void;
   readonly clock: Clock;
 }
 
-const LOOK_AFTER_MS = 50;
-/** There may be thousands of lamps, and calls come first. */
-const ALL_AFTER_MS = 500;
-const ALL_EVERY_MS = 1;
+const BATCH_DELAY_MS = 50;
+/** Delays and paces a full refresh, because there may be thousands of subscriptions and calls come first. */
+const REFRESH_ALL_DELAY_MS = 500;
+const REFRESH_ALL_INTERVAL_MS = 1;
 
 interface Watcher {
   readonly subscriptionId: string;
   readonly seatId: string;
   readonly extension: string;
   readonly event: string;
-  /** Of the documents that it was sent. */
+  /** The version of the next dialog-info document. */
   version: number;
   told: string;
 }
 
-export class Watchers {
-  readonly #options: WatchersOptions;
+export class BlfNotifier {
+  readonly #options: BlfNotifierOptions;
   readonly #watchers = new Map<string, Watcher>();
-  /** For calls of the partner. */
+  /** Seats that are ringing for the partner's calls. */
   #ringElsewhere: ReadonlySet<string> = new Set();
   #ringing: readonly string[] = [];
   #timer: Timer | undefined;
 
-  constructor(options: WatchersOptions) {
+  constructor(options: BlfNotifierOptions) {
     this.#options = options;
   }
 
-  /** @returns the status of the answer: 202, 404 no such seat, 489 no such event */
+  /** Returns the status for a SUBSCRIBE: 202, 404 for an unknown seat, or 489 for an unsupported event. */
   statusOf(target: string, event: string): number {
     if (event !== 'dialog' && event !== 'message-summary') return 489;
     return this.#options.findSeat(target) === undefined ? 404 : 202;
   }
 
-  /** @param isResumed it has heard documents of a process that is gone, and takes none that is numbered below them */
+  /**
+   * Adds a subscription and notifies it.
+   * @param isResumed Whether a previous process has notified it. The phone then ignores lower document versions.
+   */
   add(subscriptionId: string, target: string, event: string, isResumed: boolean): void {
     const { findSeat, clock } = this.#options;
     const seatId = findSeat(target);
     if (seatId === undefined) return;
-    // Nobody knows how many there were; fewer than one a second.
+    // The last version is unknown, but versions grow by less than one per second, so the current time exceeds it.
     const version = isResumed ? Math.floor(clock.wallMs() / 1000) : 0;
     const watcher = { subscriptionId, seatId, extension: target, event, version, told: '' };
     this.#watchers.set(subscriptionId, watcher);
-    this.#tell(watcher, true);
+    this.#notify(watcher, true);
   }
 
   remove(subscriptionId: string): void {
     this.#watchers.delete(subscriptionId);
   }
 
-  /** Whoever subscribes again wants to hear all of it again (RFC 6665 4.4.1). */
+  /** Sends the full state after a refresh (RFC 6665 4.4.1). */
   refresh(subscriptionId: string): void {
     const watcher = this.#watchers.get(subscriptionId);
-    if (watcher !== undefined) this.#tell(watcher, true);
+    if (watcher !== undefined) this.#notify(watcher, true);
   }
 
-  /** Something may have changed: told soon, and many changes at once. */
-  look(): void {
-    this.#timer ??= this.#options.clock.schedule(LOOK_AFTER_MS, () => {
+  /** Schedules a check for changes, so that several are batched into one notification. */
+  scheduleUpdate(): void {
+    this.#timer ??= this.#options.clock.schedule(BATCH_DELAY_MS, () => {
       this.#timer = undefined;
-      const lamps = this.#lamps();
-      this.#tellRinging(lamps);
-      for (const watcher of this.#watchers.values()) this.#tell(watcher, false, lamps);
+      const states = this.#blfStates();
+      this.#publishRinging(states);
+      for (const watcher of this.#watchers.values()) this.#notify(watcher, false, states);
     });
   }
 
-  /** The SIP engine is back: what was said while it was away has reached nobody. */
-  tellAll(): void {
+  /** Notifies every subscription again, because NOTIFYs sent while the SIP engine was unavailable were lost. */
+  publishAll(): void {
     const { clock } = this.#options;
     for (const [index, watcher] of [...this.#watchers.values()].entries())
-      clock.schedule(ALL_AFTER_MS + index * ALL_EVERY_MS, () => {
-        if (this.#watchers.get(watcher.subscriptionId) === watcher) this.#tell(watcher, true);
+      clock.schedule(REFRESH_ALL_DELAY_MS + index * REFRESH_ALL_INTERVAL_MS, () => {
+        if (this.#watchers.get(watcher.subscriptionId) === watcher) this.#notify(watcher, true);
       });
   }
 
@@ -101,53 +104,53 @@ export class Watchers {
     this.#timer?.cancel();
   }
 
-  /** Seats that ring for calls of this node, as the partner was told last. */
+  /** The seats that are ringing for local calls, as last published to the partner. */
   get ringing(): readonly string[] {
     return this.#ringing;
   }
 
   onPartnerRinging(seatIds: readonly string[]): void {
     this.#ringElsewhere = new Set(seatIds);
-    this.look();
+    this.scheduleUpdate();
   }
 
-  #tellRinging(lamps: ReadonlyMap<string, LampState>): void {
-    const ringing = [...lamps].flatMap(([seatId, state]) => (state === 'early' ? [seatId] : [])).toSorted();
+  #publishRinging(states: ReadonlyMap<string, BlfState>): void {
+    const ringing = [...states].flatMap(([seatId, state]) => (state === 'early' ? [seatId] : [])).toSorted();
     if (ringing.join() === this.#ringing.join()) return;
     this.#ringing = ringing;
     this.#options.onRinging(ringing);
   }
 
-  #tell(watcher: Watcher, isWhole: boolean, lamps = this.#lamps()): void {
+  #notify(watcher: Watcher, isForced: boolean, states = this.#blfStates()): void {
     const { event, seatId } = watcher;
     const { callbacksFor, signalling } = this.#options;
-    const state = event === 'dialog' ? this.#lampOf(seatId, lamps) : String(callbacksFor(seatId));
-    if (!isWhole && state === watcher.told) return;
+    const state = event === 'dialog' ? this.#blfStateOf(seatId, states) : String(callbacksFor(seatId));
+    if (!isForced && state === watcher.told) return;
     watcher.told = state;
     const notice: Notice =
       event === 'dialog'
-        ? dialogInfo(watcher.extension, state as LampState, (watcher.version += 1) - 1)
+        ? dialogInfo(watcher.extension, state as BlfState, (watcher.version += 1) - 1)
         : messageSummary(Number(state));
     signalling.notify(watcher.subscriptionId, notice);
   }
 
-  /** Whoever talks is rung for another call, at times. */
-  #lampOf(seatId: string, lamps: ReadonlyMap<string, LampState>): LampState {
-    const state = lamps.get(seatId);
+  /** Being in a call takes precedence, because a busy seat may also ring for another call. */
+  #blfStateOf(seatId: string, states: ReadonlyMap<string, BlfState>): BlfState {
+    const state = states.get(seatId);
     if (state === 'confirmed' || this.#options.isBusyElsewhere(seatId)) return 'confirmed';
     return state ?? (this.#ringElsewhere.has(seatId) ? 'early' : 'terminated');
   }
 
-  /** Of the seats that are in calls of this node, or ring for one. */
-  #lamps(): ReadonlyMap<string, LampState> {
-    const lamps = new Map<string, LampState>();
-    for (const seatId of this.#options.ringingForCallbacks()) lamps.set(seatId, 'early');
+  /** Returns the BLF state of each seat that is in or ringing for a local call. */
+  #blfStates(): ReadonlyMap<string, BlfState> {
+    const states = new Map<string, BlfState>();
+    for (const seatId of this.#options.ringingForCallbacks()) states.set(seatId, 'early');
     for (const { caller, other, joining, ringing } of this.#options.calls()) {
       for (const { target } of Object.values(ringing))
-        if (target.kind === 'seat' && !lamps.has(target.seatId)) lamps.set(target.seatId, 'early');
+        if (target.kind === 'seat' && !states.has(target.seatId)) states.set(target.seatId, 'early');
       for (const leg of [caller, other, joining?.leg])
-        if (leg?.party.kind === 'seat') lamps.set(leg.party.seatId, 'confirmed');
+        if (leg?.party.kind === 'seat') states.set(leg.party.seatId, 'confirmed');
     }
-    return lamps;
+    return states;
   }
 }

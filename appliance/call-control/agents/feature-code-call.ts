@@ -1,32 +1,32 @@
-/** A call to the house itself, such as `*13`: something is done, a prompt says what came of it, the call ends. */
+/** A feature-code call such as `*13`: the command is executed, a prompt announces the result, and the call ends. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
-import type { PromptFiles } from '../prompts/prompt-resolver.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
 
-export interface ServiceCallOptions {
+export interface FeatureCodeCallOptions {
   readonly incoming: IncomingCall;
-  /** Whose service address it came to. */
+  /** Home node ID of the service address on which the call arrived. */
   readonly home: string;
-  /** Whose phone it is. */
+  /** The calling seat. */
   readonly seat: Pick<TelephonySeat, 'id' | 'media'>;
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
-  readonly prompts: PromptFiles;
+  readonly prompts: PromptResolver;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
   readonly onEnd: () => void;
 }
 
-export class ServiceCall {
-  readonly #options: ServiceCallOptions;
+export class FeatureCodeCall {
+  readonly #options: FeatureCodeCallOptions;
   readonly #hasHungUp = new AbortController();
 
-  constructor(options: ServiceCallOptions) {
+  constructor(options: FeatureCodeCallOptions) {
     this.#options = options;
   }
 
@@ -39,7 +39,10 @@ export class ServiceCall {
     this.#hasHungUp.abort();
   }
 
-  /** @param outcome names the prompt. Never rejects. */
+  /**
+   * Answers, plays the result and hangs up. Never rejects.
+   * @param outcome Resolves to the name of the prompt.
+   */
   async run(outcome: Promise<string>): Promise<void> {
     const { incoming, home, media, signalling, rng, log, onEnd } = this.#options;
     const { callId, legId } = incoming;
@@ -47,9 +50,9 @@ export class ServiceCall {
     const leg = { mediaCallId, legTag: legId, home };
     try {
       const prompt = await outcome;
-      if (await this.#answer(leg)) await this.#say(leg, prompt);
+      if (await this.#answer(leg)) await this.#playPrompt(leg, prompt);
     } catch (error) {
-      // What was asked for is done all the same; the phone hears a refusal instead of the prompt.
+      // The command still takes effect; the phone gets a rejection instead of the prompt.
       log.warn({ err: error, leg: legId }, 'the prompt cannot be played');
       signalling.refuse(legId, 503);
     } finally {
@@ -59,19 +62,22 @@ export class ServiceCall {
     }
   }
 
-  /** @returns false: he has gone */
+  /**
+   * Answers the call.
+   * @returns false if the caller has gone.
+   */
   async #answer(leg: MediaLeg): Promise<boolean> {
     const { incoming, seat, media, signalling } = this.#options;
     const { legId, sdp } = incoming;
     if (sdp !== '') return signalling.answer(legId, await media.openAlone(leg, sdp));
-    // He has offered nothing (RFC 3261 13.2.1).
+    // The INVITE has no SDP offer (RFC 3261 13.2.1).
     const answer = await signalling.answerWithOffer(legId, await media.offerAlone(leg, seat.media));
     if (answer === undefined) return false;
     await media.answerAlone(leg, answer);
     return true;
   }
 
-  async #say(leg: MediaLeg, prompt: string): Promise<void> {
+  async #playPrompt(leg: MediaLeg, prompt: string): Promise<void> {
     const { media, prompts, clock } = this.#options;
     const { signal } = this.#hasHungUp;
     for (const file of prompts.spoken(prompt)) {

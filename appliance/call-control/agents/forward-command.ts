@@ -1,36 +1,43 @@
 /**
- * What a call-taker dialled is done by the node that dispatches the seat, or has its call. Either may be on its way here
- * just now, because the other has died: both are asked again until one can, or so long that it is not that.
+ * An agent's command is executed by the node that dispatches the seat or has its call. Either may be moving here after
+ * a partner failure, so both nodes are retried until one succeeds or the timeout rules out a takeover.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 
-/** A node that dies is replaced within a fraction of it. */
-const NOBODY_MS_MAX = 2000;
-const ASK_AGAIN_MS = 100;
-/** Somebody else may be able to. */
+/** A takeover completes in a fraction of this time. */
+const COMMAND_TIMEOUT_MS = 2000;
+const RETRY_MS = 100;
+/** Outcomes after which the other node may still be able to execute the command. */
 const NOT_HERE = ['notNow', 'noCall'];
 
-export interface Obeying {
-  /** @returns the prompt that the call-taker hears */
+export interface CommandTargets {
+  /**
+   * Executes the command locally.
+   * @returns The prompt to play to the agent.
+   */
   readonly here: () => Promise<string>;
-  /** @returns undefined when the partner does not answer */
+  /**
+   * Executes the command on the partner.
+   * @returns The prompt, or undefined if the partner does not respond.
+   */
   readonly atPartner: () => Promise<string | undefined>;
   readonly clock: Clock;
 }
 
 /**
- * Asked twice, a command does the same, but that a wrong PIN counts twice. Rejects as `here` and `atPartner` do.
- * @returns the prompt that the call-taker hears
+ * Executes a command on whichever node can. Retrying is safe, except that a wrong PIN counts twice. Rejects if `here`
+ * or `atPartner` does.
+ * @returns The prompt to play to the agent.
  */
-export async function obeyCommand({ here, atPartner, clock }: Obeying): Promise<string> {
-  const untilMs = clock.monotonicMs() + NOBODY_MS_MAX;
+export async function executeCommand({ here, atPartner, clock }: CommandTargets): Promise<string> {
+  const untilMs = clock.monotonicMs() + COMMAND_TIMEOUT_MS;
   for (;;) {
     const outcome = await here();
     if (!NOT_HERE.includes(outcome)) return outcome;
     const elsewhere = await atPartner();
-    // A partner that is there and knows of no call is right: there is none.
+    // If a responsive partner also finds no call, there is none.
     if (elsewhere !== undefined && elsewhere !== 'notNow') return elsewhere;
     if (clock.monotonicMs() >= untilMs) return outcome;
-    await clock.sleep(ASK_AGAIN_MS);
+    await clock.sleep(RETRY_MS);
   }
 }

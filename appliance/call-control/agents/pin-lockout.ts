@@ -1,12 +1,12 @@
 /**
- * How often PINs were guessed at, by person and by seat. The process after this one and the partner go on counting: neither a
- * restart nor the other node gives fresh attempts. Nobody waits for either of them; what live state misses it is told later.
+ * Tracks failed PIN attempts per agent and per seat. The counts are shared with the next process and the partner, so
+ * neither a restart nor the other node grants more attempts. Neither write is awaited; live state catches up later.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
-import { moveTimes } from '../calls/model/clock-offset.js';
+import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import {
   afterPin,
-  isForgotten,
+  isExpired,
   NO_ATTEMPTS,
   pinWaitMs,
   type PinAttempts,
@@ -15,16 +15,19 @@ import {
 
 export interface PinLocksOptions {
   readonly rules: PinRules;
-  /** For whoever comes after this process. @param attempts undefined: they are forgotten */
-  readonly onKeep: (id: string, attempts: PinAttempts | undefined) => void;
-  /** For the partner. */
-  readonly onTell: (id: string, attempts: PinAttempts) => void;
+  /**
+   * Persists the attempts for the next process.
+   * @param attempts undefined to delete the record.
+   */
+  readonly onPersist: (id: string, attempts: PinAttempts | undefined) => void;
+  /** Publishes the attempts to the partner. */
+  readonly onPublish: (id: string, attempts: PinAttempts) => void;
   readonly clock: Clock;
 }
 
 export class PinLocks {
   readonly #options: PinLocksOptions;
-  /** By `person:<id>` and `seat:<id>`. */
+  /** Attempts, keyed by `person:<id>` or `seat:<id>`. */
   readonly #attempts = new Map<string, PinAttempts>();
 
   constructor(options: PinLocksOptions) {
@@ -36,34 +39,34 @@ export class PinLocks {
   }
 
   /**
-   * Counts as a failure until `succeed` says otherwise: who dials a hundred PINs at once would be past the lock with all of them
-   * before the first was compared.
-   * @returns false: one of them is locked, and nothing may be compared
+   * Starts an attempt, which counts as a failure until `succeed` is called. Otherwise a hundred concurrent attempts
+   * would all pass the lock before the first was checked.
+   * @returns false if any of the IDs is locked; the PIN must then not be checked.
    */
   begin(ids: readonly string[]): boolean {
     const nowWallMs = this.#options.clock.wallMs();
-    this.#forgetOld(nowWallMs);
+    this.#deleteExpired(nowWallMs);
     if (ids.some((id) => pinWaitMs(this.#of(id), nowWallMs) > 0)) return false;
-    this.#note(ids, false, nowWallMs);
+    this.#recordAttempt(ids, false, nowWallMs);
     return true;
   }
 
   succeed(ids: readonly string[]): void {
-    this.#note(ids, true, this.#options.clock.wallMs());
+    this.#recordAttempt(ids, true, this.#options.clock.wallMs());
   }
 
-  /** Of the process before, or of the partner: the newest is what counts. */
+  /** Merges attempts from the previous process or the partner. The newest record wins. */
   learn(id: string, attempts: PinAttempts): void {
     if (attempts.lastWallMs < this.#of(id).lastWallMs) return;
     this.#attempts.set(id, attempts);
-    this.#options.onKeep(id, attempts);
+    this.#options.onPersist(id, attempts);
   }
 
   onClockSet(byMs: number): void {
     for (const [id, attempts] of this.#attempts) {
-      const moved = moveTimes(attempts, byMs);
+      const moved = shiftTimestamps(attempts, byMs);
       this.#attempts.set(id, moved);
-      this.#options.onKeep(id, moved);
+      this.#options.onPersist(id, moved);
     }
   }
 
@@ -71,23 +74,23 @@ export class PinLocks {
     return this.#attempts.get(id) ?? NO_ATTEMPTS;
   }
 
-  #note(ids: readonly string[], wasRight: boolean, nowWallMs: number): void {
-    const { rules, onKeep, onTell } = this.#options;
+  #recordAttempt(ids: readonly string[], wasRight: boolean, nowWallMs: number): void {
+    const { rules, onPersist, onPublish } = this.#options;
     for (const id of ids) {
       const attempts = afterPin(this.#of(id), wasRight, nowWallMs, rules);
       this.#attempts.set(id, attempts);
-      onKeep(id, attempts);
-      onTell(id, attempts);
+      onPersist(id, attempts);
+      onPublish(id, attempts);
     }
   }
 
-  /** Whoever dials numbers of people who do not exist must not fill the memory. */
-  #forgetOld(nowWallMs: number): void {
-    const { rules, onKeep } = this.#options;
+  /** Deletes expired records, so that dialling nonexistent agent IDs cannot exhaust memory. */
+  #deleteExpired(nowWallMs: number): void {
+    const { rules, onPersist } = this.#options;
     for (const [id, attempts] of this.#attempts) {
-      if (!isForgotten(attempts, nowWallMs, rules)) continue;
+      if (!isExpired(attempts, nowWallMs, rules)) continue;
       this.#attempts.delete(id);
-      onKeep(id, undefined);
+      onPersist(id, undefined);
     }
   }
 }

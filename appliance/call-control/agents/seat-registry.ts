@@ -1,17 +1,13 @@
 /**
- * The seats of the site as this node sees them: where their phones are registered, who is logged in and what state he
- * is in. Decides nothing: it runs the registrar, the call-takers' machine and the rules about PINs, and tells the
- * queue of every change.
+ * This node's view of the site's seats: where their phones are registered, which agent is logged in, and the agent's
+ * state. It makes no decisions itself; it runs the registrar, the agent state machine and the PIN rules, and reports
+ * every change to the ACD.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import { homeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
-import type {
-  Telephony,
-  TelephonyCallTaker,
-  TelephonySeat,
-} from '../../../firmware-config/schema/telephony.js';
-import { isPinRight } from '../../../firmware-config/secrets/telephony-secrets.js';
+import { dispatchNodeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
+import type { Telephony, TelephonyAgent, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import { verifyPin } from '../../../firmware-config/secrets/telephony-secrets.js';
 import {
   applyRegister,
   DEFAULT_REGISTRAR_RULES,
@@ -20,55 +16,61 @@ import {
   type Binding,
 } from './model/bindings.js';
 import {
-  nextCallTakerState,
+  nextAgentState,
   openSeat,
-  type CallTakerEffect,
-  type CallTakerEvent,
-  type CallTakerState,
+  type AgentEffect,
+  type AgentEvent,
+  type AgentState,
 } from './model/agent-state.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { PinAttempts } from './model/pin-attempts.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
-import { moveTimes } from '../calls/model/clock-offset.js';
+import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import { PinLocks } from './pin-lockout.js';
-import type { SeatFacts } from '../acd/model/seat.js';
-import type { KeptSeat } from './model/stored-seat.js';
+import type { SeatUpdate } from '../acd/model/seat.js';
+import type { PersistedSeat } from './model/stored-seat.js';
 import type { SeatMessage } from './model/seat-messages.js';
 
 export interface SeatListener {
-  onSeats(facts: readonly SeatFacts[]): void;
-  /** Something of it has changed that the next process has to know. */
-  onKeep(seatId: string, kept: KeptSeat): void;
-  /** The same of guesses at PINs. @param attempts undefined: they are forgotten */
+  onSeats(facts: readonly SeatUpdate[]): void;
+  /** Persists a change that the next process needs. */
+  onPersist(seatId: string, kept: PersistedSeat): void;
+  /**
+   * Persists PIN attempts.
+   * @param attempts undefined to delete the record.
+   */
   onPinAttempts(id: string, attempts: PinAttempts | undefined): void;
-  /** The partner has told the state of one that it dispatches. */
+  /** The partner has reported the state of a seat that it dispatches. */
   onMirrored(): void;
   /**
-   * A phone was started anew, has not registered in time, or somebody logs in there: it may know nothing any more of a call in
-   * which the seat is.
+   * The phone has restarted, its registration has expired, or an agent is logging in there. It may have lost a call
+   * that the seat is still marked as being in.
    */
-  onPhoneInDoubt(seatId: string): void;
+  onPhoneStateUncertain(seatId: string): void;
   onDisposition(callId: string, code: string | undefined): void;
-  /** For the partner. */
-  onTell(message: SeatMessage): void;
+  /** Publishes a message to the partner. */
+  onPublish(message: SeatMessage): void;
 }
 
-export interface SeatBookOptions {
+export interface SeatRegistryOptions {
   readonly telephony: Telephony;
   readonly node: string;
-  /** Undefined: this node dispatches all seats. */
+  /** If undefined, this node dispatches all seats. */
   readonly partner: string | undefined;
-  /** At the DR site: it dispatches the seats of the hospital, too, for callers who reach nobody else (continuity rule 19e). */
+  /**
+   * True on the DR site, which also dispatches the hospital's seats for callers who reach no other node (continuity
+   * rule 19e).
+   */
   readonly isStandby: boolean;
-  readonly isPartnerThere: () => boolean;
-  /** The call is one of this node's. */
+  readonly isPartnerUp: () => boolean;
+  /** Whether the call is on this node. */
   readonly isOurCall: (callId: string) => boolean;
   readonly clock: Clock;
   readonly log: Log;
   readonly listener: SeatListener;
 }
 
-/** What came of a command; each is a prompt that the call-taker hears. */
+/** The result of a command; each value names a prompt that the agent hears. */
 export type CommandOutcome =
   | 'loginOk'
   | 'loginWrong'
@@ -78,61 +80,63 @@ export type CommandOutcome =
   | 'notReadyOk'
   | 'dispositionOk'
   | 'notLoggedIn'
-  /** Who talks there has to end his call first. */
+  /** The seat's current call must end first. */
   | 'inCall'
-  /** The house has a list of codes, and this one does not stand in it. */
+  /** The code is not in the hospital's list. */
   | 'unknownCode'
-  /** There is no call that it could be said of. */
+  /** There is no call to attach the disposition to. */
   | 'nothingToNote'
   /** Another node dispatches the seat. */
   | 'notNow';
 
-export interface ListedSeat extends SeatFacts {
+export interface ListedSeat extends SeatUpdate {
   readonly extension: string;
-  /** Logged out once the call is over. */
+  /** The agent will be logged out when the call ends. */
   readonly isLeaving: boolean;
-  /** The last call of a queue has no disposition yet. */
+  /** The last queue call has no disposition yet. */
   readonly hasCallToNote: boolean;
 }
 
 interface SeatEntry {
   seat: TelephonySeat;
-  /** The node that dispatches it while both are there. */
+  /** The node that dispatches the seat while both nodes are up. */
   readonly home: string;
-  /** Registered here. */
+  /** Registrations on this node. */
   bindings: readonly Binding[];
-  /** Registered at the partner. */
+  /** Registrations on the partner. */
   partnerBindings: readonly Binding[];
-  state: CallTakerState;
-  /** Calls that the seat is in, whoever began them; of a seat that the partner dispatches those of this node. */
+  state: AgentState;
+  /**
+   * The calls that the seat is in, inbound or outbound. For a seat that the partner dispatches, only this node's calls.
+   */
   readonly calls: Set<string>;
-  /** Those of them that the partner has. */
+  /** The subset of `calls` that is on the partner. */
   readonly partnerCalls: Set<string>;
-  /** One of its calls that has ended was this one of a queue; it is written up when she is in no other any more. */
-  toWriteUp: string | undefined;
+  /** An ended queue call whose wrap-up starts once the seat's other calls have ended. */
+  wrapUpCallId: string | undefined;
 }
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
-export class SeatBook {
-  readonly #options: SeatBookOptions;
-  /** Of the pair, in order: each dispatches some of the seats. */
+export class SeatRegistry {
+  readonly #options: SeatRegistryOptions;
+  /** The sorted IDs of the pair's nodes; each dispatches some of the seats. */
   readonly nodes: readonly string[];
   readonly #seats: ReadonlyMap<string, SeatEntry>;
   readonly #byExtension: ReadonlyMap<string, TelephonySeat>;
-  #callTakers: ReadonlyMap<string, TelephonyCallTaker>;
+  #agents: ReadonlyMap<string, TelephonyAgent>;
   readonly pins: PinLocks;
-  /** Of which the queue has not heard yet. */
-  readonly #untold = new Set<SeatEntry>();
-  #isTogether = false;
+  /** Seats with changes that have not been reported to the ACD yet. */
+  readonly #unreported = new Set<SeatEntry>();
+  #isBatching = false;
   #isStopped = false;
-  /** By home: the node that holds its service address, and dispatches its seats. */
+  /** The node that holds each service address and dispatches its seats, keyed by home node ID. */
   readonly #holders = new Map<string, string>();
   readonly #generations = new Map<string, number>();
-  /** Seats whose phones are in a call to the house itself, such as `*13`. */
+  /** Seats that are in a feature-code call, such as `*13`. */
   readonly #dialling = { here: [] as readonly string[], atPartner: [] as readonly string[] };
 
-  constructor(options: SeatBookOptions) {
+  constructor(options: SeatRegistryOptions) {
     this.#options = options;
     const { telephony, clock, node, partner, listener } = options;
     this.nodes = partner === undefined ? [node] : [node, partner].toSorted();
@@ -143,7 +147,7 @@ export class SeatBook {
           seat,
           bindings: [],
           partnerBindings: [],
-          toWriteUp: undefined,
+          wrapUpCallId: undefined,
           home: this.#homeOf(seat),
           state: openSeat(seat.id, clock.wallMs()),
           calls: new Set<string>(),
@@ -152,21 +156,21 @@ export class SeatBook {
       ]),
     );
     this.#byExtension = new Map(telephony.seats.map((seat) => [seat.extension, seat]));
-    this.#callTakers = new Map(telephony.callTakers.map((one) => [one.id, one]));
+    this.#agents = new Map(telephony.agents.map((one) => [one.id, one]));
     this.pins = new PinLocks({
       rules: telephony.pinRules,
       clock,
-      onKeep: (id, attempts) => {
+      onPersist: (id, attempts) => {
         listener.onPinAttempts(id, attempts);
       },
-      onTell: (id, attempts) => {
-        listener.onTell({ kind: 'pinAttempts', id, attempts });
+      onPublish: (id, attempts) => {
+        listener.onPublish({ kind: 'pinAttempts', id, attempts });
       },
     });
   }
 
   start(): void {
-    for (const entry of this.#seats.values()) this.#tellQueue(entry);
+    for (const entry of this.#seats.values()) this.#notifyAcd(entry);
     void this.#watch();
   }
 
@@ -178,45 +182,45 @@ export class SeatBook {
     this.pins.onClockSet(byMs);
     for (const entry of this.#seats.values()) {
       const { bindings, partnerBindings, state } = entry;
-      Object.assign(entry, moveTimes({ bindings, partnerBindings, state }, byMs));
-      this.#keep(entry);
+      Object.assign(entry, shiftTimestamps({ bindings, partnerBindings, state }, byMs));
+      this.#persist(entry);
     }
   }
 
-  /** Who is not there any more leaves his seat, after the call if he is in one. */
-  setPeople({ callTakers, seats }: Telephony): void {
-    const textOf = (entry: SeatEntry): string => JSON.stringify(this.#factsOf(entry));
+  /** Applies a new staff configuration. A removed agent is logged out, after the current call if there is one. */
+  setStaff({ agents, seats }: Telephony): void {
+    const textOf = (entry: SeatEntry): string => JSON.stringify(this.#seatUpdateOf(entry));
     const before = new Map([...this.#seats].map(([id, entry]) => [id, textOf(entry)]));
-    this.#callTakers = new Map(callTakers.map((one) => [one.id, one]));
+    this.#agents = new Map(agents.map((one) => [one.id, one]));
     for (const seat of seats) {
       const entry = this.#seats.get(seat.id);
       if (entry === undefined) continue;
       entry.seat = seat;
-      const { callTakerId } = entry.state;
-      const isGone = callTakerId !== undefined && !this.#callTakers.has(callTakerId);
+      const { agentId } = entry.state;
+      const isGone = agentId !== undefined && !this.#agents.has(agentId);
       if (isGone && this.#isOurs(entry)) this.#apply(entry, { kind: 'logout' });
-      if (before.get(seat.id) !== textOf(entry)) this.#tellQueue(entry);
+      if (before.get(seat.id) !== textOf(entry)) this.#notifyAcd(entry);
     }
   }
 
   /**
-   * As the process before has left it, unless its phone has registered or somebody has logged in since; who is in a call
-   * that does not go on is found by `settle`.
+   * Restores a seat from the previous process, keeping any registration or login made since. `settle` later frees seats
+   * whose calls did not resume.
    */
-  restore(seatId: string, { bindings, partnerBindings = [], state }: KeptSeat): void {
+  restore(seatId: string, { bindings, partnerBindings = [], state }: PersistedSeat): void {
     const entry = this.#seats.get(seatId);
     if (entry === undefined || state.seatId !== seatId) return;
     const isNew = ({ uri }: Binding): boolean => entry.bindings.every((one) => one.uri !== uri);
     entry.bindings = [...entry.bindings, ...bindings.filter(isNew)];
     if (entry.partnerBindings.length === 0) entry.partnerBindings = partnerBindings;
     if (entry.state.name === 'loggedOut') entry.state = state;
-    // What has been noted of the seat since is on its way into live state, and would take the place of this.
-    this.#keep(entry);
-    this.#tellQueue(entry);
+    // Persist the merged state; otherwise a pending write made before the restore would overwrite it in live state.
+    this.#persist(entry);
+    this.#notifyAcd(entry);
   }
 
-  /** As the partner has left it, which is gone: only if it has not told a newer state over the link. */
-  inherit(seatId: string, { bindings, state }: KeptSeat): void {
+  /** Merges a seat from the failed partner's live state, unless a newer state has arrived over the link. */
+  inherit(seatId: string, { bindings, state }: PersistedSeat): void {
     const entry = this.#seats.get(seatId);
     if (entry === undefined || state.seatId !== seatId) return;
     if (bindings.length > entry.partnerBindings.length) entry.partnerBindings = bindings;
@@ -226,14 +230,14 @@ export class SeatBook {
       state.sinceWallMs > entry.state.sinceWallMs
     )
       entry.state = state;
-    // From now on it stands in this node's own live state: nobody reads the partner's again (rule 11).
-    this.#keep(entry);
-    this.#tellQueue(entry);
+    // Persist the seat in this node's own live state, because the partner's is not read again (rule 11).
+    this.#persist(entry);
+    this.#notifyAcd(entry);
   }
 
-  /** All calls that go on are known: whoever is in none of them is free. */
+  /** Frees every seat that is in no call. Call this once all active calls are known. */
   settle(): void {
-    this.#forgetCallsOfDead();
+    this.#dropFailedPartnerCalls();
     for (const entry of this.#seats.values()) {
       const { callId, name } = entry.state;
       if (this.#isOurs(entry) && name === 'talking' && entry.calls.size === 0)
@@ -241,20 +245,20 @@ export class SeatBook {
     }
   }
 
-  /** Everything that the partner has to know of seats. */
-  *tellAll(): Iterable<SeatMessage> {
+  /** Yields all seat state for a full resync with the partner. */
+  *publishAll(): Iterable<SeatMessage> {
     for (const entry of this.#seats.values()) {
       const { seat, bindings, partnerBindings } = entry;
       const seatId = seat.id;
       if (bindings.length > 0) yield { kind: 'bindings', seatId, bindings };
       if (partnerBindings.length > 0) yield { kind: 'yourBindings', seatId, bindings: partnerBindings };
-      yield* this.#tellOne(entry);
+      yield* this.#seatMessages(entry);
     }
     for (const [id, attempts] of this.pins.all) yield { kind: 'pinAttempts', id, attempts };
   }
 
-  /** Its state, by who dispatches it; and that it is in calls of ours. */
-  *#tellOne(entry: SeatEntry): Iterable<SeatMessage> {
+  /** Yields the seat's state if this node dispatches it, otherwise the local calls that it is in. */
+  *#seatMessages(entry: SeatEntry): Iterable<SeatMessage> {
     const { seat, calls, partnerCalls } = entry;
     const seatId = seat.id;
     if (this.#isOurs(entry)) {
@@ -276,23 +280,23 @@ export class SeatBook {
       case 'bindings': {
         const before = entry.partnerBindings;
         entry.partnerBindings = message.bindings;
-        this.#tellQueue(entry);
-        this.#doubtNew(entry, before, message.bindings);
+        this.#notifyAcd(entry);
+        this.#detectPhoneRestart(entry, before, message.bindings);
         break;
       }
       case 'yourBindings':
         if (entry.bindings.length > 0) break;
         entry.bindings = message.bindings;
-        this.#keep(entry);
-        this.#tellQueue(entry);
+        this.#persist(entry);
+        this.#notifyAcd(entry);
         break;
       case 'seatState':
-        // A node that has just started does not know yet that its address is elsewhere.
+        // A node that has just started may not know yet that its address has moved.
         if (!this.#isOurs(entry) || message.generation > this.#generationOf(entry.home))
           this.#mirror(entry, message.state);
         break;
       case 'seatBusy':
-        // Told before the partner knew that the call has come here.
+        // Ignore a message sent before the partner knew that the call had moved here.
         if (!this.#options.isOurCall(message.callId)) this.callBegan(message.seatId, message.callId, true);
         break;
       case 'seatFree':
@@ -300,29 +304,32 @@ export class SeatBook {
     }
   }
 
-  /** The partner has told all its calls: a seat is in no others of its. */
-  forgetPartnerCalls(told: ReadonlySet<string>): void {
+  /** Removes seats from any partner call that the partner did not report in its full resync. */
+  forgetPartnerCalls(reportedCallIds: ReadonlySet<string>): void {
     for (const { seat, partnerCalls } of this.#seats.values())
       for (const callId of partnerCalls) {
-        if (!told.has(callId)) this.callEnded(seat.id, callId, false);
+        if (!reportedCallIds.has(callId)) this.callEnded(seat.id, callId, false);
       }
   }
 
-  /** @param holder the node that has the service address of `home` now, and with it dispatches its seats */
+  /**
+   * Records who holds a service address.
+   * @param holder The node that holds the address of `home` and therefore dispatches its seats.
+   */
   setHolder(home: string, holder: string, generation: number): void {
     this.#generations.set(home, generation);
     if (this.#holderOf(home) === holder) return;
     const { node, listener, log } = this.#options;
     log.warn({ home, holder }, 'its seats are dispatched by');
     this.#holders.set(home, holder);
-    this.together(() => {
+    this.batch(() => {
       this.#changeHolder(home, holder === node);
     });
-    // What it has told of them, and of calls that were still ours, was not believed.
-    if (holder !== node) listener.onTell({ kind: 'again' });
+    // Request a resync, because the partner's earlier updates about these seats and calls were ignored.
+    if (holder !== node) listener.onPublish({ kind: 'again' });
   }
 
-  /** This node has the service address of `home`. */
+  /** Whether this node holds the service address of `home`. */
   isHolder(home: string): boolean {
     return this.#holderOf(home) === this.#options.node;
   }
@@ -332,36 +339,36 @@ export class SeatBook {
     for (const entry of this.#seats.values()) {
       if (entry.home !== home) continue;
       if (isOurs) {
-        // Its dispatcher may have died before it knew of our call there.
+        // The previous dispatching node may have failed before it learned of our call on this seat.
         const [callId] = entry.calls;
         if (callId !== undefined) this.#apply(entry, { kind: 'callBegan', callId });
-        this.#tellQueue(entry);
-        // Until now it was kept as it was when this node had the seat last, if ever.
-        this.#keep(entry);
+        this.#notifyAcd(entry);
+        // The persisted state dates from when this node last dispatched the seat, if it ever did.
+        this.#persist(entry);
       } else {
-        // Its next dispatcher goes on from here.
-        listener.onTell(this.#stateOf(entry));
-        for (const message of this.#tellOne(entry)) listener.onTell(message);
+        // Send the current state to the node that dispatches the seat from now on.
+        listener.onPublish(this.#stateOf(entry));
+        for (const message of this.#seatMessages(entry)) listener.onPublish(message);
       }
     }
   }
 
-  /** Nobody else dispatches any: the partner has no address. */
+  /** Whether this node dispatches all seats, i.e. the partner holds no address. */
   get areAllOurs(): boolean {
     return [...this.#seats.values()].every((entry) => this.#isOurs(entry));
   }
 
-  /** This node says for whom the seat rings. */
+  /** Whether this node decides which calls the seat is offered. */
   dispatches(seatId: string): boolean {
     const entry = this.#seats.get(seatId);
     return entry !== undefined && this.#isOurs(entry);
   }
 
-  /** Of a partner that is silent and holds no address, no calls are left but those that were adopted. */
-  #forgetCallsOfDead(): void {
-    const { partner, isPartnerThere } = this.#options;
+  /** A partner that is down and holds no address has no calls left except those adopted here. */
+  #dropFailedPartnerCalls(): void {
+    const { partner, isPartnerUp } = this.#options;
     const holdsAny = [...this.#seats.values()].some(({ home }) => this.#holderOf(home) === partner);
-    if (!isPartnerThere() && !holdsAny) this.forgetPartnerCalls(new Set());
+    if (!isPartnerUp() && !holdsAny) this.forgetPartnerCalls(new Set());
   }
 
   findByExtension(extension: string): TelephonySeat | undefined {
@@ -372,29 +379,32 @@ export class SeatBook {
     return this.#seats.get(seatId)?.seat;
   }
 
-  callTakerOf(seatId: string): string | undefined {
-    return this.#seats.get(seatId)?.state.callTakerId;
+  agentOf(seatId: string): string | undefined {
+    return this.#seats.get(seatId)?.state.agentId;
   }
 
-  /** SIP URIs: devices, and the flows of each. */
+  /** Returns the seat's SIP URIs, grouped by device. */
   devicesOf(seatId: string): readonly (readonly string[])[] {
     const entry = this.#seats.get(seatId);
     if (entry === undefined) return [];
-    // A flow to this node is tried before one to the partner's.
+    // Flows to this node are tried before flows to the partner.
     return planDevices([entry.bindings, entry.partnerBindings], this.#options.clock.wallMs());
   }
 
-  /** States as the panel shows them. */
+  /** Lists the seats' states for the panel. */
   list(): readonly ListedSeat[] {
     return [...this.#seats.values()].map((entry) => ({
-      ...this.#factsOf(entry),
+      ...this.#seatUpdateOf(entry),
       extension: entry.seat.extension,
       isLeaving: entry.state.after === 'loggedOut',
-      hasCallToNote: entry.state.unnotedCallId !== undefined,
+      hasCallToNote: entry.state.pendingDispositionCallId !== undefined,
     }));
   }
 
-  /** @param seat of the user whose password was right */
+  /**
+   * Applies a REGISTER.
+   * @param seat The seat of the authenticated user.
+   */
   register(seat: TelephonySeat, request: RegisterRequest): RegisterAnswer {
     const entry = this.#seats.get(seat.id);
     if (entry === undefined) return { status: 404, contacts: [] };
@@ -403,32 +413,33 @@ export class SeatBook {
     const before = entry.bindings;
     const { bindings, answer } = applyRegister(before, request, clock.wallMs(), DEFAULT_REGISTRAR_RULES);
     entry.bindings = bindings;
-    // From where somebody calls who has stolen a password, nothing else says.
+    // Log the source address; it is the only trace of where a stolen password is used from.
     for (const { uri } of bindings)
       if (!before.some((one) => one.uri === uri))
         log.info({ seat: seat.id, contact: uri, address: request.source.address }, 'phone registered');
-    if (wasReachable !== isReachable(entry, clock.wallMs())) this.#tellQueue(entry);
-    this.#keep(entry);
-    this.#options.listener.onTell({ kind: 'bindings', seatId: seat.id, bindings });
-    this.#doubtNew(entry, before, bindings);
+    if (wasReachable !== isReachable(entry, clock.wallMs())) this.#notifyAcd(entry);
+    this.#persist(entry);
+    this.#options.listener.onPublish({ kind: 'bindings', seatId: seat.id, bindings });
+    this.#detectPhoneRestart(entry, before, bindings);
     return answer;
   }
 
-  /** A phone registers by the same Call-ID until it is started anew (RFC 3261 10.2). */
-  #doubtNew({ seat }: SeatEntry, before: readonly Binding[], now: readonly Binding[]): void {
+  /** Detects a phone restart: a phone keeps the same REGISTER Call-ID until it restarts (RFC 3261 10.2). */
+  #detectPhoneRestart({ seat }: SeatEntry, before: readonly Binding[], now: readonly Binding[]): void {
     const known = new Set(before.map(({ sipCallId }) => sipCallId));
-    if (now.some(({ sipCallId }) => !known.has(sipCallId))) this.#options.listener.onPhoneInDoubt(seat.id);
+    if (now.some(({ sipCallId }) => !known.has(sipCallId)))
+      this.#options.listener.onPhoneStateUncertain(seat.id);
   }
 
-  /** What a call-taker dialled, here or at the partner. Never rejects. */
+  /** Executes a command that an agent dialled on this node or the partner. Never rejects. */
   async command(seatId: string, command: FeatureCommand): Promise<CommandOutcome> {
     const entry = this.#seats.get(seatId);
     return entry !== undefined && this.#isOurs(entry) ? this.#command(entry, command) : 'notNow';
   }
 
   async #command(entry: SeatEntry, command: FeatureCommand): Promise<CommandOutcome> {
-    if (command.kind === 'login') return this.#login(entry, command.callTakerId, command.pin);
-    if (entry.state.callTakerId === undefined) return 'notLoggedIn';
+    if (command.kind === 'login') return this.#login(entry, command.agentId, command.pin);
+    if (entry.state.agentId === undefined) return 'notLoggedIn';
     const { notReadyReasons, dispositions } = this.#options.telephony;
     switch (command.kind) {
       case 'logout':
@@ -442,7 +453,7 @@ export class SeatBook {
         this.#apply(entry, { kind: 'notReady', reason: command.reason });
         return 'notReadyOk';
       case 'disposition': {
-        const { unnotedCallId, callId = unnotedCallId } = entry.state;
+        const { pendingDispositionCallId, callId = pendingDispositionCallId } = entry.state;
         if (callId === undefined) return 'nothingToNote';
         if (!isListed(command.code, dispositions)) return 'unknownCode';
         this.#apply(entry, { kind: 'disposition', callId, code: command.code });
@@ -453,23 +464,23 @@ export class SeatBook {
     }
   }
 
-  /** It did not answer so often that the queue sets it to not ready. */
-  setSilent(seatId: string): void {
+  /** Sets a seat to not ready after the ACD has counted too many missed calls. */
+  setNotReadyAfterMisses(seatId: string): void {
     const entry = this.#seats.get(seatId);
     if (entry !== undefined) this.#apply(entry, { kind: 'notReady', reason: 'noAnswer' });
   }
 
-  /** All seats whose phones are in a call to the house itself: until it is over they could not take a caller. */
+  /** Sets the seats that are in a feature-code call and so cannot take a caller until it ends. */
   setDialling(where: 'here' | 'atPartner', seatIds: readonly string[]): void {
     const before = this.#dialling[where];
     this.#dialling[where] = seatIds;
-    this.together(() => {
+    this.batch(() => {
       for (const entry of this.#seats.values())
-        if (before.includes(entry.seat.id) !== seatIds.includes(entry.seat.id)) this.#tellQueue(entry);
+        if (before.includes(entry.seat.id) !== seatIds.includes(entry.seat.id)) this.#notifyAcd(entry);
     });
   }
 
-  /** In a call, here or at the partner. */
+  /** Whether the seat is in a call on either node. */
   isBusy(seatId: string): boolean {
     const entry = this.#seats.get(seatId);
     return entry !== undefined && (entry.calls.size > 0 || entry.state.name === 'talking');
@@ -482,7 +493,7 @@ export class SeatBook {
     if (isPartners) entry.partnerCalls.add(callId);
     else entry.partnerCalls.delete(callId);
     if (this.#isOurs(entry)) this.#apply(entry, { kind: 'callBegan', callId });
-    else if (!isPartners) this.#options.listener.onTell({ kind: 'seatBusy', seatId, callId });
+    else if (!isPartners) this.#options.listener.onPublish({ kind: 'seatBusy', seatId, callId });
   }
 
   callEnded(seatId: string, callId: string, needsWrapUp: boolean): void {
@@ -490,25 +501,26 @@ export class SeatBook {
     if (entry?.calls.delete(callId) !== true) return;
     const isPartners = entry.partnerCalls.delete(callId);
     if (!this.#isOurs(entry)) {
-      if (!isPartners) this.#options.listener.onTell({ kind: 'seatFree', seatId, callId, needsWrapUp });
+      if (!isPartners) this.#options.listener.onPublish({ kind: 'seatFree', seatId, callId, needsWrapUp });
       return;
     }
-    if (needsWrapUp) entry.toWriteUp = callId;
-    const [goesOn] = entry.calls;
-    if (goesOn !== undefined) {
-      // A consultation, or the call that was transferred: the seat is not free in between. What is noted is of the patient.
-      entry.state = { ...entry.state, callId: entry.toWriteUp ?? goesOn };
+    if (needsWrapUp) entry.wrapUpCallId = callId;
+    const [remainingCallId] = entry.calls;
+    if (remainingCallId !== undefined) {
+      // The seat stays busy in a consultation or the transferred call. The disposition still applies to the patient's
+      // call.
+      entry.state = { ...entry.state, callId: entry.wrapUpCallId ?? remainingCallId };
       return;
     }
     this.#apply(entry, {
       kind: 'callEnded',
       callId: entry.state.callId ?? callId,
-      needsWrapUp: entry.toWriteUp !== undefined,
+      needsWrapUp: entry.wrapUpCallId !== undefined,
     });
-    entry.toWriteUp = undefined;
+    entry.wrapUpCallId = undefined;
   }
 
-  /** The call goes on at the partner, which tells of it: the seat is in it all the same. */
+  /** Removes a call that has moved to the partner without freeing its seats; the partner reports it from now on. */
   callLeft(callId: string): void {
     for (const { calls, partnerCalls } of this.#seats.values()) {
       calls.delete(callId);
@@ -516,64 +528,64 @@ export class SeatBook {
     }
   }
 
-  /** The call is over, whatever became of it: no seat is in it any more. */
+  /** Removes a closed call from all seats, however it ended. */
   callClosed(callId: string): void {
     for (const { seat, calls } of this.#seats.values())
       if (calls.has(callId)) this.callEnded(seat.id, callId, false);
   }
 
-  async #login(entry: SeatEntry, callTakerId: string, pin: string): Promise<CommandOutcome> {
+  async #login(entry: SeatEntry, agentId: string, pin: string): Promise<CommandOutcome> {
     const { log } = this.#options;
-    const ids = [`person:${callTakerId}`, `seat:${entry.seat.id}`];
-    const known = this.#callTakers.get(callTakerId);
+    const ids = [`person:${agentId}`, `seat:${entry.seat.id}`];
+    const known = this.#agents.get(agentId);
     if (!this.pins.begin(ids)) {
-      log.warn({ seat: entry.seat.id, callTaker: callTakerId }, 'login is locked');
+      log.warn({ seat: entry.seat.id, agent: agentId }, 'login is locked');
       return 'loginLocked';
     }
-    const isRight = known !== undefined && (await isPinRight(pin, known.pinHash));
+    const isRight = known !== undefined && (await verifyPin(pin, known.pinHash));
     if (isRight) this.pins.succeed(ids);
     else {
-      log.warn({ seat: entry.seat.id, callTaker: callTakerId }, 'wrong PIN');
+      log.warn({ seat: entry.seat.id, agent: agentId }, 'wrong PIN');
       return 'loginWrong';
     }
-    // Also one that began when nobody was logged in: the queue would take the seat for free.
+    // This includes a call that began before the login; otherwise the ACD would see the seat as free.
     if (entry.state.name === 'talking' || entry.calls.size > 0) {
-      this.#options.listener.onPhoneInDoubt(entry.seat.id);
+      this.#options.listener.onPhoneStateUncertain(entry.seat.id);
       return 'inCall';
     }
-    this.#leaveOtherSeats(entry, callTakerId);
-    this.#apply(entry, { kind: 'login', callTakerId });
+    this.#leaveOtherSeats(entry, agentId);
+    this.#apply(entry, { kind: 'login', agentId });
     return 'loginOk';
   }
 
-  /** A person sits at one seat. */
-  #leaveOtherSeats(entry: SeatEntry, callTakerId: string): void {
+  /** An agent can be logged in at only one seat. */
+  #leaveOtherSeats(entry: SeatEntry, agentId: string): void {
     for (const other of this.#seats.values())
-      if (other !== entry && other.state.callTakerId === callTakerId && this.#isOurs(other))
+      if (other !== entry && other.state.agentId === agentId && this.#isOurs(other))
         this.#apply(other, { kind: 'logout' });
   }
 
-  /** Who has logged in at the partner since leaves his seat here. */
-  #mirror(entry: SeatEntry, state: CallTakerState): void {
+  /** Applies a seat state from the partner. An agent who has since logged in there is logged out of any local seat. */
+  #mirror(entry: SeatEntry, state: AgentState): void {
     const before = entry.state;
     entry.state = state;
-    // Whoever dispatches a seat does not tell when his own calls there are over.
+    // The dispatching node does not report the end of its own calls on the seat.
     for (const callId of entry.partnerCalls) entry.calls.delete(callId);
     entry.partnerCalls.clear();
     this.#options.listener.onMirrored();
-    // A node that has just started hears of its own seats what the next one would need.
-    if (this.#isOurs(entry)) this.#keep(entry);
-    const { callTakerId } = state;
-    if (callTakerId === undefined || callTakerId === before.callTakerId) return;
+    // A node that has just started receives the state of its own seats here and must persist it for the next process.
+    if (this.#isOurs(entry)) this.#persist(entry);
+    const { agentId } = state;
+    if (agentId === undefined || agentId === before.agentId) return;
     const isOlder = [...this.#seats.values()].every(
-      (other) => other.state.callTakerId !== callTakerId || other.state.sinceWallMs <= state.sinceWallMs,
+      (other) => other.state.agentId !== agentId || other.state.sinceWallMs <= state.sinceWallMs,
     );
-    if (isOlder) this.#leaveOtherSeats(entry, callTakerId);
+    if (isOlder) this.#leaveOtherSeats(entry, agentId);
   }
 
   #homeOf(seat: TelephonySeat): string {
-    const isOfHospital = this.#options.isStandby && !this.nodes.includes(seat.dispatchNode ?? '');
-    return homeOfSeat(isOfHospital ? { extension: seat.extension } : seat, this.nodes);
+    const isPrimarySiteSeat = this.#options.isStandby && !this.nodes.includes(seat.dispatchNode ?? '');
+    return dispatchNodeOfSeat(isPrimarySiteSeat ? { extension: seat.extension } : seat, this.nodes);
   }
 
   #isOurs({ home }: SeatEntry): boolean {
@@ -584,24 +596,24 @@ export class SeatBook {
     return this.#holders.get(home) ?? home;
   }
 
-  #apply(entry: SeatEntry, event: CallTakerEvent): void {
+  #apply(entry: SeatEntry, event: AgentEvent): void {
     const { clock, telephony } = this.#options;
     const { wrapUpMs } = telephony;
-    const { state, effects } = nextCallTakerState(entry.state, event, clock.wallMs(), { wrapUpMs });
+    const { state, effects } = nextAgentState(entry.state, event, clock.wallMs(), { wrapUpMs });
     const hasChanged = entry.state !== state;
     entry.state = state;
-    if (hasChanged) this.#keep(entry);
+    if (hasChanged) this.#persist(entry);
     for (const effect of effects) this.#run(entry, effect, event);
   }
 
-  #run(entry: SeatEntry, effect: CallTakerEffect, cause: CallTakerEvent): void {
+  #run(entry: SeatEntry, effect: AgentEffect, cause: AgentEvent): void {
     const { listener, log } = this.#options;
     switch (effect.kind) {
       case 'seatChanged': {
-        // What calls do to a seat stands in their records.
+        // Changes caused by calls are in the CDRs, so log them at debug level.
         const level = ['callBegan', 'callEnded', 'tick'].includes(cause.kind) ? 'debug' : 'info';
         log[level]({ seat: entry.seat.id, state: effect.state, reason: effect.reason }, 'seat changed');
-        this.#tellQueue(entry);
+        this.#notifyAcd(entry);
         break;
       }
       case 'dispositionNoted':
@@ -616,10 +628,10 @@ export class SeatBook {
     }
   }
 
-  #keep(entry: SeatEntry): void {
+  #persist(entry: SeatEntry): void {
     const { seat, bindings, partnerBindings, state } = entry;
-    this.#options.listener.onKeep(seat.id, { bindings, partnerBindings, state });
-    if (this.#isOurs(entry)) this.#options.listener.onTell(this.#stateOf(entry));
+    this.#options.listener.onPersist(seat.id, { bindings, partnerBindings, state });
+    if (this.#isOurs(entry)) this.#options.listener.onPublish(this.#stateOf(entry));
   }
 
   #stateOf({ seat, state, home }: SeatEntry): SeatMessage {
@@ -630,52 +642,52 @@ export class SeatBook {
     return this.#generations.get(home) ?? 0;
   }
 
-  /** The partner's queue tells of its own. */
-  #tellQueue(entry: SeatEntry): void {
-    this.#untold.add(entry);
-    if (!this.#isTogether) this.#tellQueueAll();
+  /** Reports a change to the ACD. The partner's ACD reports the seats that it dispatches. */
+  #notifyAcd(entry: SeatEntry): void {
+    this.#unreported.add(entry);
+    if (!this.#isBatching) this.#flushToAcd();
   }
 
-  #tellQueueAll(): void {
-    const seats = [...this.#untold]
+  #flushToAcd(): void {
+    const seats = [...this.#unreported]
       .filter((entry) => this.#isOurs(entry))
-      .map((entry) => this.#factsForQueue(entry));
-    this.#untold.clear();
+      .map((entry) => this.#seatUpdateForAcd(entry));
+    this.#unreported.clear();
     if (seats.length > 0) this.#options.listener.onSeats(seats);
   }
 
-  /** The queue hears of all that changes as of one thing. */
-  together(change: () => void): void {
-    if (this.#isTogether) {
+  /** Batches changes so that the ACD receives them as one event. */
+  batch(change: () => void): void {
+    if (this.#isBatching) {
       change();
       return;
     }
-    this.#isTogether = true;
+    this.#isBatching = true;
     try {
       change();
     } finally {
-      this.#isTogether = false;
-      this.#tellQueueAll();
+      this.#isBatching = false;
+      this.#flushToAcd();
     }
   }
 
-  /** An emergency may ring while somebody dials a code, as it does at whoever is not ready. */
-  #factsForQueue(entry: SeatEntry): SeatFacts {
-    const facts = this.#factsOf(entry);
+  /** A seat that is dialling a feature code is reported as not ready, so emergencies can still ring it. */
+  #seatUpdateForAcd(entry: SeatEntry): SeatUpdate {
+    const facts = this.#seatUpdateOf(entry);
     const { here, atPartner } = this.#dialling;
     const isDialling = [...here, ...atPartner].includes(facts.seatId);
     return isDialling && facts.state === 'ready' ? { ...facts, state: 'notReady' } : facts;
   }
 
-  #factsOf(entry: SeatEntry): SeatFacts {
+  #seatUpdateOf(entry: SeatEntry): SeatUpdate {
     const { seat, state, home } = entry;
     const { clock } = this.#options;
-    const person = state.callTakerId === undefined ? undefined : this.#callTakers.get(state.callTakerId);
+    const person = state.agentId === undefined ? undefined : this.#agents.get(state.agentId);
     const departments = person?.departments.length ? person.departments : seat.departments;
     const skills = new Set([...seat.skills, ...(person?.skills ?? [])]);
     return {
       seatId: seat.id,
-      callTakerId: state.callTakerId,
+      agentId: state.agentId,
       state: state.name,
       reason: state.reason,
       departmentIds: departments,
@@ -686,16 +698,16 @@ export class SeatBook {
     };
   }
 
-  /** Wrap-ups end and registrations lapse by time alone. */
+  /** Polls for expired wrap-ups and registrations. */
   async #watch(): Promise<void> {
     const { clock } = this.#options;
     while (!this.#isStopped) {
-      await clock.sleep(LOOK_EVERY_MS);
-      for (const entry of this.#seats.values()) this.#look(entry, clock.wallMs());
+      await clock.sleep(POLL_INTERVAL_MS);
+      for (const entry of this.#seats.values()) this.#applyExpiries(entry, clock.wallMs());
     }
   }
 
-  #look(entry: SeatEntry, nowWallMs: number): void {
+  #applyExpiries(entry: SeatEntry, nowWallMs: number): void {
     if (entry.state.wrapUpUntilWallMs !== undefined && this.#isOurs(entry))
       this.#apply(entry, { kind: 'tick' });
     const { bindings, partnerBindings } = entry;
@@ -704,12 +716,12 @@ export class SeatBook {
     const left = entry.bindings.length + entry.partnerBindings.length;
     if (left === bindings.length + partnerBindings.length) return;
     this.#options.log.info({ seat: entry.seat.id, left }, 'registration has lapsed');
-    this.#tellQueue(entry);
-    this.#options.listener.onPhoneInDoubt(entry.seat.id);
+    this.#notifyAcd(entry);
+    this.#options.listener.onPhoneStateUncertain(entry.seat.id);
   }
 }
 
-/** A house without a list takes every code. */
+/** Whether a code is valid. An empty list accepts every code. */
 function isListed(code: string, list: readonly { readonly code: string }[]): boolean {
   return list.length === 0 || list.some((one) => one.code === code);
 }

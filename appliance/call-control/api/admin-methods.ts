@@ -1,35 +1,35 @@
-/** Orders and questions of this machine: the panel, drills, the laboratory, and recognisers of speech or text. */
+/** RPC methods of the local admin socket, used by the panel, drills, the lab, and speech or text recognisers. */
 import { randomBytes } from 'node:crypto';
 import type { RpcMethods, RpcParams } from '../../../cluster/base/local-rpc.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import { findOneSided } from '../../../firmware-config/validate/find-one-sided.js';
-import { peopleOf, revisionOf, type PeopleChange } from '../../../firmware-config/derive/staff.js';
+import { peopleOf, revisionOf, type StaffChange } from '../../../firmware-config/derive/staff.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { CallControl } from '../call-control.js';
-import type { EngineWatch } from '../replication/dialog-sync-monitor.js';
+import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
-import type { RoutingDocument } from '../routing/model/routing-types.js';
-import type { Books } from '../config/open-config.js';
-import type { PeopleBook } from '../config/staff-config.js';
+import type { RoutingConfig } from '../routing/model/routing-types.js';
+import type { RuntimeConfig } from '../config/open-config.js';
+import type { StaffConfig } from '../config/staff-config.js';
 import type { Reconciler } from '../failover/reconciler.js';
-import type { RoutingBook } from '../config/routing-config.js';
+import type { VersionedRouting } from '../config/routing-config.js';
 import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts {
   readonly control: CallControl;
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
   readonly store: Pick<OpenedRecords, 'status'>;
-  readonly facts: Pick<LiveFactsPort, 'status'>;
-  readonly books: Pick<Books, 'routing' | 'people' | 'settings' | 'telephony'>;
+  readonly facts: Pick<LiveRecordsPort, 'status'>;
+  readonly books: Pick<RuntimeConfig, 'routing' | 'people' | 'settings' | 'telephony'>;
   readonly reconciler: Pick<Reconciler, 'findings'>;
-  readonly engine: Pick<EngineWatch, 'copies'>;
+  readonly engine: Pick<DialogSyncMonitor, 'copies'>;
   readonly takeover: Pick<Takeover, 'notes'>;
 }
 
@@ -56,14 +56,17 @@ function confidenceOf({ confidence = 1 }: RpcParams): number {
   return confidence;
 }
 
-/** {call, key} of whoever hears keys, or {call, text, source, confidence} of a person or recogniser. */
+/**
+ * Parses a trigger: `{call, key}` for a DTMF digit, or `{call, text, source, confidence}` from a person or a
+ * recogniser.
+ */
 function triggerOf(params: RpcParams, departmentId: string): TriggerInput {
   if (params['key'] !== undefined) return { kind: 'key', key: textOf(params, 'key'), departmentId };
   const [text, source] = [textOf(params, 'text'), textOf(params, 'source')];
   return { kind: 'text', text, source, confidence: confidenceOf(params) };
 }
 
-/** What a call-taker would dial: {command: 'login', numbers: ['1001', '4001']}. */
+/** Parses a feature-code command as an agent would dial it, e.g. `{command: 'login', numbers: ['1001', '4001']}`. */
 function commandOf(params: RpcParams): FeatureCommand {
   const { numbers = [] } = params;
   const isList = Array.isArray(numbers) && numbers.every((one) => typeof one === 'string');
@@ -74,9 +77,12 @@ function commandOf(params: RpcParams): FeatureCommand {
   throw applianceErrors.CALLS_BAD_ORDER({ field: 'command', problem: 'no phone could dial it', fix });
 }
 
-/** Names for the ids of everything else, and nothing that is a secret: no hash of a password or PIN. */
-function directoryOf(telephony: Telephony, routing: RoutingDocument, nodes: readonly string[]): object {
-  const { seats, callTakers, trunks, notReadyReasons, dispositions, hospital } = telephony;
+/**
+ * Builds the directory that maps the IDs in other responses to names. It contains no secrets such as password or PIN
+ * hashes.
+ */
+function directoryOf(telephony: Telephony, routing: RoutingConfig, nodes: readonly string[]): object {
+  const { seats, agents, trunks, notReadyReasons, dispositions, hospital } = telephony;
   const oneSided = findOneSided(nodes, { telephony, routing });
   const revisions = new Map(peopleOf(telephony).seats.map((seat) => [seat.id, revisionOf(seat)]));
   return {
@@ -93,15 +99,15 @@ function directoryOf(telephony: Telephony, routing: RoutingDocument, nodes: read
       takesEmergencies,
       revision: revisions.get(id),
     })),
-    callTakers: callTakers.map((callTaker) => {
-      const { id, name, departments, skills, language, account } = callTaker;
+    agents: agents.map((agent) => {
+      const { id, name, departments, skills, language, account } = agent;
       return {
         id,
         name,
         departments,
         skills,
         language,
-        revision: revisionOf(callTaker),
+        revision: revisionOf(agent),
         ...(account === undefined ? {} : { account }),
       };
     }),
@@ -139,48 +145,53 @@ function versionOf({ version }: RpcParams): number {
   return version;
 }
 
-/** The version that somebody has seen active; undefined: he does not say. */
-function insteadOfOf({ insteadOf }: RpcParams): number | undefined {
+/** Parses the version that the client last saw as active; undefined if the client did not send one. */
+function parseExpectedVersion({ insteadOf }: RpcParams): number | undefined {
   if (insteadOf === undefined || insteadOf === 0) return insteadOf;
   return versionOf({ version: insteadOf });
 }
 
-function routingMethods(book: RoutingBook): RpcMethods {
+function routingMethods(book: VersionedRouting): RpcMethods {
   return {
     routing: () => book.status(),
     routingVersions: () => book.versions(),
     proposeRouting: (params) => book.propose(params['document'], textOf(params, 'by')),
     dryRunRouting: (params) => book.startDryRun(versionOf(params), textOf(params, 'by')),
     routingDryRun: () => book.dryRun,
-    activateRouting: (params) => book.activate(versionOf(params), textOf(params, 'by'), insteadOfOf(params)),
-    rollBackRouting: (params) => book.rollBack(textOf(params, 'by'), insteadOfOf(params)),
+    activateRouting: (params) =>
+      book.activate(versionOf(params), textOf(params, 'by'), parseExpectedVersion(params)),
+    rollBackRouting: (params) => book.rollBack(textOf(params, 'by'), parseExpectedVersion(params)),
   };
 }
 
-function settingsMethods(book: Books['settings']): RpcMethods {
+function settingsMethods(book: RuntimeConfig['settings']): RpcMethods {
   return {
     settings: () => book.status(),
     settingsVersions: () => book.versions(),
     proposeSettings: (params) => book.propose(params['document'], textOf(params, 'by')),
-    activateSettings: (params) => book.activate(versionOf(params), textOf(params, 'by'), insteadOfOf(params)),
-    rollBackSettings: (params) => book.rollBack(textOf(params, 'by'), insteadOfOf(params)),
+    activateSettings: (params) =>
+      book.activate(versionOf(params), textOf(params, 'by'), parseExpectedVersion(params)),
+    rollBackSettings: (params) => book.rollBack(textOf(params, 'by'), parseExpectedVersion(params)),
   };
 }
 
-/** Whoever asks has checked the shape; whether it fits is checked by the book. */
-async function changePeople(people: PeopleBook, params: RpcParams): Promise<object> {
-  const change = params['change'] as PeopleOrder;
+/**
+ * Applies a staff change. The client has validated its shape; `StaffConfig` checks it against the rest of the
+ * configuration.
+ */
+async function changeStaff(people: StaffConfig, params: RpcParams): Promise<object> {
+  const change = params['change'] as StaffChangeRequest;
   await people.change(await withPinHash(change), textOf(params, 'by'));
   return { done: true };
 }
 
-/** As a person gives it: with a PIN in place of its hash. */
-type PeopleOrder = PeopleChange & { readonly pin?: string };
+/** A staff change as a user enters it, with the PIN instead of its hash. */
+type StaffChangeRequest = StaffChange & { readonly pin?: string };
 
-async function withPinHash({ pin, ...change }: PeopleOrder): Promise<PeopleChange> {
-  if (pin === undefined || change.kind !== 'putCallTaker') return change;
+async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<StaffChange> {
+  if (pin === undefined || change.kind !== 'putAgent') return change;
   const pinHash = await makePinHash(pin, randomBytes(SALT_BYTES));
-  return { ...change, callTaker: { ...change.callTaker, pinHash } };
+  return { ...change, agent: { ...change.agent, pinHash } };
 }
 
 function statusOf(parts: AdminParts): object {
@@ -192,7 +203,7 @@ function statusOf(parts: AdminParts): object {
     seatsReady: control.seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable)
       .length,
     isMediaReachable: media.isReachable && !media.isHung,
-    isEngineThere: control.isEngineThere,
+    isEngineConnected: control.isEngineConnected,
     copies: engine.copies,
     isDraining: control.isDraining,
     isOverloaded: control.load.isOverloaded,
@@ -220,7 +231,7 @@ async function commandSeat(control: CallControl, params: RpcParams): Promise<obj
   return { outcome: await control.command(seatId, commandOf(params)) };
 }
 
-/** The panel shows a number to whom the phones show it. */
+/** Describes a call for the panel, which shows the same caller number as the phones do. */
 function describeCall(call: CallState): object {
   const { callId, home, name, direction, place, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party | undefined): Party | undefined =>
@@ -254,8 +265,11 @@ function trunksOf({ trunks, lines, registrar }: CallControl): object {
   }));
 }
 
-/** `picture` has all others: panels ask for it several times a second. */
-function pictureMethods(parts: AdminParts): RpcMethods {
+/**
+ * Status methods. `picture` returns the results of all the others in one response, because panels poll several times
+ * per second.
+ */
+function snapshotMethods(parts: AdminParts): RpcMethods {
   const { control } = parts;
   const methods = {
     status: () => statusOf(parts),
@@ -279,19 +293,19 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     return call;
   };
   return {
-    ...pictureMethods(parts),
+    ...snapshotMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
     directory: () => directoryOf(telephony, control.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, place } = callOf(params);
-      const told = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
-      // Not the one of the rule when that is closed and another stands in for it.
+      const result = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
+      // This differs from the rule's department when that one is closed and another covers for it.
       const departmentId = control.calls.find((one) => one.callId === callId)?.departmentId;
-      return { ...told, departmentId };
+      return { ...result, departmentId };
     },
     ...routingMethods(routing),
     ...settingsMethods(settings),
-    changePeople: (params) => changePeople(people, params),
+    changeStaff: (params) => changeStaff(people, params),
     drain: ({ isDraining }) => {
       if (typeof isDraining !== 'boolean')
         throw applianceErrors.CALLS_BAD_ORDER({

@@ -1,7 +1,7 @@
 /**
- * Places of callbacks that live state has lost: both nodes were without power. The store still has them, and whoever
- * holds the service address goes on with them, once in the life of a process, and once more when a clock that was late at
- * the start has been set. Nothing waits for the store.
+ * Recovers callback requests that live state lost because both nodes lost power. The store still has them, and the
+ * holder of the service address restores them once per process, and once more if a clock that was behind at start-up is
+ * corrected. No call waits for the store.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -10,27 +10,27 @@ import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
 
 export interface StoredCallbacksOptions {
   readonly store: CallbackReadPort;
-  /** How long the oldest record of this node has waited for the store, in ms; 0: it has all of them. */
+  /** Age in milliseconds of this node's oldest record that has not reached the store; 0 if there is none. */
   readonly oldestUnwrittenMs: () => number;
-  /** Live state is read, and the calls that go on do. */
+  /** Resolves once live state has been read and the adopted calls have resumed. */
   readonly settled: () => Promise<unknown>;
-  /** Somebody has this place, talks to whoever had it, or has done so since this process began. */
+  /** Whether the entry is queued, is being called back, or has been served since this process started. */
   readonly isKnown: (entryId: string) => boolean;
   readonly recall: (record: CallbackRecord) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const ASK_EVERY_MS = 2000;
-/** More than a clock drifts in weeks. */
-const CLOCK_SET_MS_MIN = 10_000;
+const RETRY_MS = 2000;
+/** The smallest change that counts as a clock step; more than a clock drifts in weeks. */
+const CLOCK_STEP_MS_MIN = 10_000;
 
 export class StoredCallbacks {
   readonly #options: StoredCallbacksOptions;
   readonly #startedMs: number;
-  /** Addresses of which the store is being asked. */
-  readonly #asking = new Set<string>();
-  /** By address: the start of the process, as it was taken to be when the store answered. */
+  /** Addresses for which a store query is in progress. */
+  readonly #querying = new Set<string>();
+  /** For each address, the process start time that the last successful query used. */
   readonly #answered = new Map<string, number>();
   readonly #held = new Set<string>();
   #isStopped = false;
@@ -44,7 +44,10 @@ export class StoredCallbacks {
     this.#isStopped = true;
   }
 
-  /** @param home whose service address it is */
+  /**
+   * Starts recovery when this node holds an address.
+   * @param home Home node ID of the service address.
+   */
   onHolder(home: string, isHere: boolean): void {
     if (!isHere) {
       this.#held.delete(home);
@@ -52,12 +55,12 @@ export class StoredCallbacks {
     }
     this.#held.add(home);
     const answered = this.#answered.get(home) ?? -Infinity;
-    if (this.#asking.has(home) || this.#startedWallMs() < answered + CLOCK_SET_MS_MIN) return;
-    this.#asking.add(home);
-    void this.#recallAll(home).finally(() => this.#asking.delete(home));
+    if (this.#querying.has(home) || this.#startedWallMs() < answered + CLOCK_STEP_MS_MIN) return;
+    this.#querying.add(home);
+    void this.#restoreAll(home).finally(() => this.#querying.delete(home));
   }
 
-  /** By the clock of now: the one of the start may have been wrong. */
+  /** Computes the process start time from the current clock, which may have been wrong at start-up. */
   #startedWallMs(): number {
     return this.#options.clock.wallMs() - this.#ageMs();
   }
@@ -66,13 +69,13 @@ export class StoredCallbacks {
     return this.#options.clock.monotonicMs() - this.#startedMs;
   }
 
-  async #recallAll(home: string): Promise<void> {
+  async #restoreAll(home: string): Promise<void> {
     const { settled, isKnown, recall, clock, log } = this.#options;
     await settled();
     while (!this.#isStopped) {
       const startedWallMs = this.#startedWallMs();
-      const records = await this.#ask(home, startedWallMs);
-      // Gone meanwhile: it is the partner who goes on.
+      const records = await this.#queryStore(home, startedWallMs);
+      // The address has moved in the meantime, so the partner recovers its callbacks.
       if (!this.#held.has(home)) return;
       if (records !== undefined) {
         this.#answered.set(home, startedWallMs);
@@ -82,16 +85,20 @@ export class StoredCallbacks {
           log.warn({ home, places: lost.length }, 'places of callbacks come from the store');
         return;
       }
-      await clock.sleep(ASK_EVERY_MS);
+      await clock.sleep(RETRY_MS);
     }
   }
 
-  /** @returns undefined: ask again; what the process before wrote may say that somebody has been called */
-  async #ask(home: string, startedWallMs: number): Promise<readonly CallbackRecord[] | undefined> {
+  /**
+   * Queries the store.
+   * @returns undefined if the query must be retried. That includes while the previous process's records are unwritten,
+   *   since they may show a callback as completed.
+   */
+  async #queryStore(home: string, startedWallMs: number): Promise<readonly CallbackRecord[] | undefined> {
     const { store, oldestUnwrittenMs, log } = this.#options;
     if (oldestUnwrittenMs() > this.#ageMs()) return undefined;
     try {
-      // What is newer is in live state.
+      // Anything newer is in live state.
       return await store.findCallbacks(home, startedWallMs);
     } catch (error) {
       log.debug({ err: error, home }, 'the store does not say who is to be called back');

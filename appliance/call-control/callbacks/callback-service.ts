@@ -1,86 +1,99 @@
 /**
- * Who is called back: his place stays in the queue with the clock it had, and when it is his turn a seat rings. The
- * call-taker who answers hears music while the patient is called; from then on it is a call like any other.
+ * Manages callbacks. The caller's position stays in the queue with its waiting time, and a seat rings when its turn
+ * comes. The agent who answers hears music on hold while the patient is dialled; from then on it is an ordinary call.
  *
- *     kept ──his turn──► a seat rings ──answered──► calling ──he answers──► done
- *      ▲ ▲                   │ nobody                  │
- *      │ └───────────────────┘                         │ he does not: after a while, a few times
- *      └───────────────────────────────────────────────┘ ──► given up
+ *     waiting ──its turn──► a seat rings ──answered──► calling ──patient answers──► done
+ *       ▲ ▲                     │ no answer               │
+ *       │ └─────────────────────┘                         │ no answer: retried a few times after a delay
+ *       └─────────────────────────────────────────────────┘ ──► given up
  *
- * An emergency that is given up keeps its place, without being called, until somebody says that he takes care of it.
+ * An emergency whose attempts are exhausted stays in the queue, without being dialled, until a user takes
+ * responsibility for it.
  *
- * A place is a fact in live state; a process or a node that dies costs the ring of that moment at most.
+ * Requests are stored in live state, so a process or node failure loses at most the current ring attempt.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
-import type { CallState, KeptPlace, Place, Target } from '../calls/model/call-types.js';
+import type { CallState, CallbackRequest, Place, Target } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
-import type { Dispatcher } from '../acd/acd.js';
+import type { Acd } from '../acd/acd.js';
 import { localTimeOf } from '../routing/local-time.js';
-import { moveTimes } from '../calls/model/clock-offset.js';
+import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { DispatchEffect } from '../acd/model/dispatch-types.js';
 import type { Callback, QueueEntry } from '../acd/model/queue-entry.js';
 import type { Route } from '../calls/call-session.js';
-import type { CallbackNote } from '../cdr/call-observer.js';
+import type { CallbackUpdate } from '../cdr/call-observer.js';
 
-export interface CallbackDeskOptions {
+export interface CallbackServiceOptions {
   readonly node: string;
-  readonly queue: Pick<Dispatcher, 'apply' | 'state'>;
+  readonly queue: Pick<Acd, 'apply' | 'state'>;
   readonly media: Pick<MediaPort, 'offerAlone' | 'answerAlone' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'call' | 'end'>;
   readonly findRoute: (target: Target, state: CallState) => Route | undefined;
-  /** Of the department: when it opens; undefined: it is open. */
+  /** Returns when the department next opens; undefined if it is open now. */
   readonly closedUntil: (departmentId: string) => number | undefined;
-  /** By the rules of the house. */
+  /** Whether the hospital's dialling rules allow calling this number. */
   readonly mayCall: (number: string, isUrgent: boolean) => boolean;
-  /** Of a number that a carrier has written in its own way. */
+  /** Normalises a number from a carrier-specific format. */
   readonly normalise: (number: string) => string;
-  /** The partner has nobody to call at this number any more. */
-  readonly tellOver: (number: string) => void;
+  /** Notifies the partner that callbacks to this number are no longer needed. */
+  readonly publishCallbackOver: (number: string) => void;
   readonly nextCallId: () => string;
-  /** Of the relay, for a call. */
+  /** Creates an rtpengine call ID for a call. */
   readonly newMediaCallId: (callId: string) => string;
-  /** A call-taker has answered. @param state with the call-taker as caller: whom to dial is `callback` */
+  /**
+   * Opens the call once an agent has answered.
+   * @param state The call, with the agent as caller; `callback` holds the number to dial.
+   */
   readonly open: (state: CallState) => void;
-  readonly onRecord: (record: CallbackNote) => void;
+  readonly onRecord: (record: CallbackUpdate) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-type DeskEffect = Extract<DispatchEffect, { readonly callId: string }>;
+type CallbackEffect = Extract<DispatchEffect, { readonly callId: string }>;
 
-interface Kept {
+interface PendingCallback {
   readonly entryId: string;
   readonly place: Place;
   readonly callback: Callback;
 }
 
-/** A seat that rings for a place. */
+/** A seat that is ringing for a callback request. */
 interface Ring {
-  readonly kept: Kept;
+  readonly kept: PendingCallback;
   readonly offerId: string;
   readonly seatId: string;
-  /** As it begins when the seat answers. */
+  /** The initial state of the call that starts when the seat answers. */
   readonly state: CallState;
   readonly hasRung: boolean;
 }
 
-/** He has hardly put down the phone. */
-const FIRST_AFTER_MS = 5000;
-/** He has heard by then that he will be called back, should his node die before it can tell that his call is over. */
-const OWN_CALL_MS_MAX = 60_000;
-const AGAIN_AFTER_MS = 300_000;
-/** An emergency: in which a phone finds its network again, or a hand the phone; all attempts are made in a few minutes. */
-const URGENT_AGAIN_AFTER_MS = 20_000;
+/** Delay before the first attempt, because the caller has only just hung up. */
+const FIRST_ATTEMPT_DELAY_MS = 5000;
+/**
+ * Delay for a callback whose original call is never reported as closed because its node failed. The caller has heard
+ * the confirmation by then.
+ */
+const ORIGINAL_CALL_TIMEOUT_MS = 60_000;
+const RETRY_MS = 300_000;
+/**
+ * Retry delay for emergencies: long enough for a phone to regain its network or be picked up, yet all attempts finish
+ * within minutes.
+ */
+const EMERGENCY_RETRY_MS = 20_000;
 const ATTEMPTS_MAX = 3;
-/** Not found, gone, incomplete, nowhere (RFC 3261 21.4.5, 21.4.10, 21.4.22, 21.6.3): it will not be there later. */
+/**
+ * Permanent failures: Not Found, Gone, Address Incomplete, Does Not Exist Anywhere (RFC 3261 21.4.5, 21.4.10, 21.4.22,
+ * 21.6.3).
+ */
 const NO_SUCH_NUMBER: ReadonlySet<number> = new Set([404, 410, 484, 604]);
 const NEVER_WALL_MS = Number.MAX_SAFE_INTEGER;
-/** Above whatever a routing document gives: whose line was cut comes first. */
+/** Higher than any priority in the routing configuration, so that dropped calls are called back first. */
 const LOST_PRIORITY = 1_000_000;
 
 export function numberOf(call: CallState): string {
@@ -88,36 +101,36 @@ export function numberOf(call: CallState): string {
   return party.kind === 'trunk' ? shownNumber(party, call) : '';
 }
 
-/** Its own answer: not silence, and not a way to it that was ill. */
-function isOfPhone(status: number | undefined): boolean {
+/** Whether the status came from the phone itself rather than from a timeout or a server error. */
+function isPhoneResponse(status: number | undefined): boolean {
   return status !== undefined && status !== 408 && (status < 500 || status >= 600);
 }
 
-export class CallbackDesk {
-  readonly #options: CallbackDeskOptions;
+export class CallbackService {
+  readonly #options: CallbackServiceOptions;
   readonly #log: Log;
-  /** Of this node, by id of the place. */
-  readonly #places = new Map<string, Kept>();
-  /** By leg id. */
+  /** This node's callback requests, keyed by queue entry ID. */
+  readonly #pending = new Map<string, PendingCallback>();
+  /** Ringing seats, keyed by leg ID. */
   readonly #rings = new Map<string, Ring>();
-  /** Ids of places; a day has a few hundred. What the store says of them may be older than what was done here. */
+  /** Entry IDs that this process has recorded (a few hundred per day). The store's rows for them may be stale. */
   readonly #recorded = new Set<string>();
 
-  constructor(options: CallbackDeskOptions) {
+  constructor(options: CallbackServiceOptions) {
     this.#options = options;
     this.#log = options.log.child({ part: 'callbacks' });
   }
 
-  /** @returns false when nobody knows his number, or may use it */
-  canKeep(state: CallState): boolean {
+  /** Whether the caller's number is known and may be called back. */
+  canCallBack(state: CallState): boolean {
     const number = numberOf(state);
     return /^\+?\d{3,20}$/.test(number) && this.#options.mayCall(number, isUrgent(state));
   }
 
-  /** The caller of this call keeps his place although he goes. */
-  keep(state: CallState, place: Place, reason: KeptPlace['reason']): void {
+  /** Creates a callback request that keeps the caller's queue position. */
+  keep(state: CallState, place: Place, reason: CallbackRequest['reason']): void {
     const { party } = state.caller;
-    if (party.kind !== 'trunk' || !this.canKeep(state)) return;
+    if (party.kind !== 'trunk' || !this.canCallBack(state)) return;
     const { nextCallId, clock } = this.#options;
     this.#add(nextCallId(), place, {
       number: numberOf(state),
@@ -126,22 +139,22 @@ export class CallbackDesk {
       ofCallId: state.callId,
       home: state.home,
       attempts: 0,
-      dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : OWN_CALL_MS_MAX),
+      dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : ORIGINAL_CALL_TIMEOUT_MS),
     });
   }
 
-  /** Whether the call is one to this number that he has not answered yet. */
+  /** Whether the call is an unanswered callback to this number. */
   isCalling({ name, callback, answeredWallMs }: CallState, number: string): boolean {
     const isUnderWay = name === 'seeking' && answeredWallMs === undefined;
     return isUnderWay && number !== '' && this.#isSame(callback, number);
   }
 
-  /** Whether it is he who is to be called back. */
-  isOf(callback: Pick<Callback, 'number'>, caller: CallState): boolean {
+  /** Whether the callback is for this caller. */
+  isForCaller(callback: Pick<Callback, 'number'>, caller: CallState): boolean {
     return this.#isSame(callback, numberOf(caller));
   }
 
-  /** Whether an emergency is to be called back at this number. */
+  /** Whether an emergency callback to this number is pending. */
   awaitsEmergency(number: string): boolean {
     return Object.values(this.#options.queue.state.entries).some(
       ({ callback, emergency }) => emergency !== undefined && this.#isSame(callback, number),
@@ -149,25 +162,26 @@ export class CallbackDesk {
   }
 
   /**
-   * Who was to be called back has called again: he need not be any more, and waits where he would have waited.
-   * @param called the call back that he has forestalled
+   * Cancels the pending callback of a caller who has called again, and returns the queue position that the new call
+   * inherits.
+   * @param called A callback in progress that the new call has pre-empted.
    */
-  takeUp(state: CallState, place: Place, called?: KeptPlace): Place {
+  inheritPosition(state: CallState, place: Place, called?: CallbackRequest): Place {
     const number = numberOf(state);
-    return number === '' ? place : this.#takeOver(place, number, called);
+    return number === '' ? place : this.#mergePositions(place, number, called);
   }
 
-  /** Two talk: whoever has called again, or was called back, need not be called any more. */
+  /** Cancels pending callbacks to a caller who is now connected, after either calling again or being called back. */
   onAnswered(state: CallState): void {
     const number = state.callback?.number ?? (state.direction === 'inbound' ? numberOf(state) : '');
     if (number === '') return;
     this.onOver(number);
-    this.#options.tellOver(number);
+    this.#options.publishCallbackOver(number);
   }
 
-  /** He has been served, or has his place elsewhere. */
+  /** Completes the callbacks to a number whose caller has been served or has another queue position. */
   onOver(number: string): void {
-    for (const kept of this.#places.values()) {
+    for (const kept of this.#pending.values()) {
       if (!this.#isSame(kept.callback, number)) continue;
       this.#leaveQueue(kept.entryId);
       this.#record(kept, 'done');
@@ -179,8 +193,8 @@ export class CallbackDesk {
     return callback !== undefined && normalise(callback.number) === normalise(number);
   }
 
-  /** A call whose line was cut, when its node died or later: he has not hung up. */
-  keepLost(state: CallState): void {
+  /** Creates a callback for a call that was dropped, for example by a node failure. */
+  requestForLostCall(state: CallState): void {
     const { departmentId, openedWallMs, direction } = state;
     if (departmentId === undefined || direction !== 'inbound') return;
     const known = state.place ?? { departmentId, priority: 0, skills: [], arrivedWallMs: openedWallMs };
@@ -188,35 +202,36 @@ export class CallbackDesk {
     this.keep(state, { ...known, priority: known.priority + LOST_PRIORITY, trigger }, 'lost');
   }
 
-  /** A place of the process before, or of the partner whose address has come here. */
+  /** Restores a callback request from the previous process, or from the partner after its address has moved here. */
   restore(entry: QueueEntry): void {
     const { callback, callId: entryId, departmentId, priority, skills, arrivedWallMs, emergency } = entry;
-    if (callback === undefined || this.#places.has(entryId)) return;
+    if (callback === undefined || this.#pending.has(entryId)) return;
     const place = { departmentId, priority, skills, arrivedWallMs, trigger: emergency?.trigger };
-    this.#places.set(entryId, { entryId, place, callback });
+    this.#pending.set(entryId, { entryId, place, callback });
     const ours = { ...entry, mediaNode: this.#options.node, offer: undefined };
     this.#options.queue.apply({ kind: 'entryRestored', entry: ours });
   }
 
   onClockSet(byMs: number): void {
-    for (const [entryId, kept] of this.#places) this.#places.set(entryId, moveTimes(kept, byMs));
+    for (const [entryId, kept] of this.#pending) this.#pending.set(entryId, shiftTimestamps(kept, byMs));
   }
 
-  /** Seats that ring for one of them. */
+  /** The seats that are ringing for a callback. */
   get ringing(): readonly string[] {
     return [...this.#rings.values()].map(({ seatId }) => seatId);
   }
 
-  /** This process has written down what became of it. */
+  /** Whether this process has written a record for the entry. */
   hasRecorded(entryId: string): boolean {
     return this.#recorded.has(entryId);
   }
 
   /**
-   * A place out of the store: live state is gone with the power of both nodes, and generations have begun anew with it. The
-   * store would refuse whatever becomes of the place as older than what it has: it goes on under another id.
+   * Restores a callback request from the store after both nodes lost power. Live state is then gone and generations
+   * have restarted, so the store would reject updates to the old record as stale. The request therefore continues under
+   * a new ID.
    */
-  recall(record: CallbackRecord): void {
+  restoreFromStore(record: CallbackRecord): void {
     const { entryId, callId: ofCallId, department: departmentId, priority, skills, trigger } = record;
     const { number, trunkId, reason, home, attempts, arrivedWallMs } = record;
     const place = { departmentId, priority, skills, trigger, arrivedWallMs };
@@ -233,19 +248,25 @@ export class CallbackDesk {
     this.#options.onRecord({ ...record, generation: record.generation + 1, state: 'done' });
   }
 
-  /** The address has gone to the partner. @param onLeaving hears of each place before it goes */
-  letGo(home: string, onLeaving: (entryId: string) => void): void {
-    for (const [entryId, { callback }] of this.#places) {
+  /**
+   * Hands off the callback requests of an address that has moved to the partner.
+   * @param onLeaving Called for each entry before it is removed.
+   */
+  handOff(home: string, onLeaving: (entryId: string) => void): void {
+    for (const [entryId, { callback }] of this.#pending) {
       if (callback.home !== home) continue;
       onLeaving(entryId);
       this.#leaveQueue(entryId);
     }
   }
 
-  /** @returns whether it is about a place of the desk's */
-  onDispatch(effect: DeskEffect): boolean {
+  /**
+   * Handles an ACD effect.
+   * @returns Whether it concerned a callback request.
+   */
+  onDispatch(effect: CallbackEffect): boolean {
     const rings = [...this.#rings.values()].filter(({ kept }) => kept.entryId === effect.callId);
-    const kept = this.#places.get(effect.callId);
+    const kept = this.#pending.get(effect.callId);
     if (effect.kind === 'withdraw')
       for (const ring of rings)
         if (ring.seatId === effect.seatId) this.#drop(ring, effect.why === 'answeredElsewhere');
@@ -256,7 +277,10 @@ export class CallbackDesk {
     return true;
   }
 
-  /** @returns whether it is a leg of the desk's */
+  /**
+   * Handles a leg event.
+   * @returns Whether the leg belongs to a seat that is ringing for a callback.
+   */
   onLeg(event: LegEvent): boolean {
     const ring = this.#rings.get(event.legId);
     if (ring === undefined) return false;
@@ -266,20 +290,20 @@ export class CallbackDesk {
       const { kept, seatId } = ring;
       const status = event.kind === 'failed' ? event.status : undefined;
       this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'the seat did not take it');
-      this.#refused(ring, !ring.hasRung && isOfPhone(status) ? 'unrung' : undefined);
+      this.#refused(ring, !ring.hasRung && isPhoneResponse(status) ? 'unrung' : undefined);
     }
     return true;
   }
 
-  /** A call is over that was to call somebody back, or in which he has asked for that. */
+  /** Handles the end of a callback attempt, or of a call in which a callback was requested. */
   callClosed({ callId, callback, answeredWallMs, endReason, home }: CallState): void {
     if (callback === undefined) {
-      this.#hasHungUp(callId);
+      this.#onOriginalCallClosed(callId);
       return;
     }
     const { entryId, place, number, trunkId, reason, ofCallId, attempts, status = 0 } = callback;
     const isEmergency = place.trigger !== undefined;
-    const dueWallMs = this.#options.clock.wallMs() + (isEmergency ? URGENT_AGAIN_AFTER_MS : AGAIN_AFTER_MS);
+    const dueWallMs = this.#options.clock.wallMs() + (isEmergency ? EMERGENCY_RETRY_MS : RETRY_MS);
     const again = { number, trunkId, reason, ofCallId, home, attempts, dueWallMs };
     const isOnTheLine = answeredWallMs !== undefined || endReason === 'transferred';
     if (isOnTheLine) this.#record({ entryId, place, callback: again }, 'done');
@@ -289,54 +313,66 @@ export class CallbackDesk {
     else this.#record({ entryId, place, callback: again }, 'givenUp');
   }
 
-  /** Somebody takes care of him in another way. @returns false when he does not wait here to be called back */
+  /**
+   * Closes a callback that is being handled in some other way.
+   * @returns false if no such callback is pending on this node.
+   */
   giveUp(entryId: string): boolean {
-    const kept = this.#places.get(entryId);
+    const kept = this.#pending.get(entryId);
     if (kept === undefined) return false;
     this.#leaveQueue(entryId);
     this.#record(kept, 'givenUp');
     return true;
   }
 
-  /** Until now he was busy in his own call. */
-  #hasHungUp(callId: string): void {
-    const places = [...this.#places.values()];
+  /** Schedules the first attempt now that the call in which the callback was requested has ended. */
+  #onOriginalCallClosed(callId: string): void {
+    const places = [...this.#pending.values()];
     const kept = places.find(({ callback }) => callback.ofCallId === callId && callback.reason === 'asked');
     if (kept === undefined) return;
     this.#leaveQueue(kept.entryId);
-    const dueWallMs = this.#options.clock.wallMs() + FIRST_AFTER_MS;
+    const dueWallMs = this.#options.clock.wallMs() + FIRST_ATTEMPT_DELAY_MS;
     this.#add(kept.entryId, kept.place, { ...kept.callback, dueWallMs });
   }
 
-  /** It may have closed before anybody was free for him: then his day begins when it opens. */
-  #expired(kept: Kept): void {
-    this.#places.delete(kept.entryId);
+  /**
+   * Handles an expired request. If the department closed before an agent was free, the request is renewed for when it
+   * opens.
+   */
+  #expired(kept: PendingCallback): void {
+    this.#pending.delete(kept.entryId);
     if (this.#closedUntil(kept) === undefined) this.#record(kept, 'givenUp');
     else this.#add(kept.entryId, kept.place, kept.callback);
   }
 
-  /** Nobody is called at night who has asked for it by day; an emergency is, and whose line was cut on the same day. */
-  #closedUntil({ place, callback }: Pick<Kept, 'place' | 'callback'>): number | undefined {
+  /**
+   * Returns the opening time that a callback must wait for. Emergencies and calls dropped on the same day ignore
+   * business hours.
+   */
+  #closedUntil({ place, callback }: Pick<PendingCallback, 'place' | 'callback'>): number | undefined {
     const { clock, closedUntil } = this.#options;
-    const isOfToday = localTimeOf(place.arrivedWallMs).date === localTimeOf(clock.wallMs()).date;
-    const isAwaited = place.trigger !== undefined || (callback.reason === 'lost' && isOfToday);
-    return isAwaited ? undefined : closedUntil(place.departmentId);
+    const isFromToday = localTimeOf(place.arrivedWallMs).date === localTimeOf(clock.wallMs()).date;
+    const ignoresHours = place.trigger !== undefined || (callback.reason === 'lost' && isFromToday);
+    return ignoresHours ? undefined : closedUntil(place.departmentId);
   }
 
   #leaveQueue(entryId: string): void {
-    this.#places.delete(entryId);
+    this.#pending.delete(entryId);
     this.#options.queue.apply({ kind: 'entryLeft', callId: entryId, why: 'elsewhere' });
   }
 
-  /** Each has one place, at one of the nodes: with the clock and the rank of those that he had before. */
-  #takeOver(place: Place, number: string, called?: KeptPlace): Place {
-    const { queue, node, tellOver } = this.#options;
+  /**
+   * Merges a caller's earlier callback requests on both nodes into one queue position, with the earliest arrival time
+   * and highest priority.
+   */
+  #mergePositions(place: Place, number: string, called?: CallbackRequest): Place {
+    const { queue, node, publishCallbackOver } = this.#options;
     const entries = Object.values(queue.state.entries).filter(({ callback }) =>
       this.#isSame(callback, number),
     );
     this.onOver(number);
-    // Said before the partner hears of the new place: it would give up both.
-    if (entries.some(({ mediaNode }) => mediaNode !== node)) tellOver(number);
+    // Send this before the partner learns of the new entry; otherwise it would cancel both.
+    if (entries.some(({ mediaNode }) => mediaNode !== node)) publishCallbackOver(number);
     const before = entries.map(({ arrivedWallMs, priority, emergency, callback }) => ({
       arrivedWallMs,
       priority,
@@ -356,12 +392,12 @@ export class CallbackDesk {
 
   #add(entryId: string, wanted: Place, asked: Callback): void {
     const { queue, node: mediaNode } = this.#options;
-    const place = this.#takeOver(wanted, asked.number);
+    const place = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ place, callback: asked }) ?? 0);
     const callback = { ...asked, dueWallMs };
     this.#log.info({ entry: entryId, call: callback.ofCallId, reason: callback.reason }, 'a place is kept');
     const kept = { entryId, place, callback };
-    this.#places.set(entryId, kept);
+    this.#pending.set(entryId, kept);
     this.#record(kept, 'waiting');
     const { departmentId, priority, skills, arrivedWallMs, trigger } = place;
     const entry = {
@@ -376,7 +412,7 @@ export class CallbackDesk {
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
   }
 
-  #record({ entryId, place, callback }: Kept, state: CallbackNote['state']): void {
+  #record({ entryId, place, callback }: PendingCallback, state: CallbackUpdate['state']): void {
     this.#recorded.add(entryId);
     const { departmentId: department, priority, skills, trigger, arrivedWallMs } = place;
     const { ofCallId: callId, number, trunkId, reason, home, attempts } = callback;
@@ -397,7 +433,7 @@ export class CallbackDesk {
     });
   }
 
-  #offer(kept: Kept, offerId: string, seatId: string): void {
+  #offer(kept: PendingCallback, offerId: string, seatId: string): void {
     const { findRoute, queue } = this.#options;
     if (this.#closedUntil(kept) !== undefined) {
       this.#leaveQueue(kept.entryId);
@@ -405,7 +441,7 @@ export class CallbackDesk {
       return;
     }
     const state = this.#openCall(kept, seatId);
-    // The seat sees whom it is about.
+    // Show the patient's number on the agent's phone.
     const { number, trunkId } = kept.callback;
     const patient = { ...state.caller, party: { kind: 'trunk', trunkId, number } as const };
     const route = findRoute({ kind: 'seat', seatId }, { ...state, caller: patient });
@@ -418,7 +454,7 @@ export class CallbackDesk {
     void this.#ring(ring, route);
   }
 
-  #openCall({ entryId, place, callback }: Kept, seatId: string): CallState {
+  #openCall({ entryId, place, callback }: PendingCallback, seatId: string): CallState {
     const { nextCallId, newMediaCallId, clock } = this.#options;
     const { home, number, trunkId, reason, ofCallId, attempts } = callback;
     const callId = nextCallId();
@@ -446,7 +482,7 @@ export class CallbackDesk {
       const { mediaCallId, home } = ring.state;
       const leg = { mediaCallId, legTag: legId, home, isEmergency: isUrgent(ring.state) };
       const sdp = await media.offerAlone(leg, profile);
-      // It may have been withdrawn meanwhile.
+      // The offer may have been withdrawn in the meantime.
       if (this.#rings.has(legId)) signalling.call({ ...route, legId, sdp });
     } catch (error) {
       this.#log.error({ err: error, leg: legId }, 'nothing can be offered to the seat');
@@ -469,12 +505,12 @@ export class CallbackDesk {
     const answered = { ...ring, state: { ...ring.state, caller: { ...caller, sdp, isAnswered: true } } };
     this.#rings.set(caller.legId, answered);
     queue.apply({ kind: 'offerAccepted', offerId, seatId });
-    // Somebody else was quicker.
+    // Another seat answered first.
     if (this.#rings.has(caller.legId)) this.#drop(answered);
   }
 
-  #connect(kept: Kept, offerId: string, seatId: string): void {
-    this.#places.delete(kept.entryId);
+  #connect(kept: PendingCallback, offerId: string, seatId: string): void {
+    this.#pending.delete(kept.entryId);
     const ring = [...this.#rings.values()].find((one) => one.offerId === offerId && one.seatId === seatId);
     if (ring === undefined) return;
     this.#rings.delete(ring.state.caller.legId);

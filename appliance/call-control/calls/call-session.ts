@@ -1,7 +1,7 @@
 /**
- * One call at work: does what its machine says (calls/model/next-call-state.ts) at the relay and in SIP, and tells it what
- * came of it. Commands to the relay of one call go one after another; nothing here waits for the store, and an effect
- * that fails is an event of the machine or a line in the log, never the end of another call.
+ * Runs one call: executes the effects of its state machine (call/next-call-state.ts) in rtpengine and SIP, and feeds
+ * the results back as events. A call's rtpengine commands run one at a time, and nothing waits for the store. A failed
+ * effect becomes an event or a log line and never affects another call.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
@@ -13,13 +13,13 @@ import type {
   CallStep,
   CallTransition,
   EndReason,
-  KeptPlace,
+  CallbackRequest,
   Leg,
   Place,
   Target,
 } from './model/call-types.js';
 import type { JoinedLeg, MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
-import { talksOn } from './model/call-draft.js';
+import { staysConnected } from './model/call-draft.js';
 import { isUrgent } from './model/shown-number.js';
 import { nextCallState } from './model/next-call-state.js';
 import { mediaErrors } from '../media/errors.js';
@@ -29,91 +29,95 @@ import {
   isAtOtherPort,
   isHold,
   isSameKey,
-  isSealedThrough,
+  isSrtpPassthrough,
   profileOf,
   withAgreedCodec,
 } from '../media/sdp.js';
 import type { OutgoingCall, SignallingPort, EarlyMedia } from '../ports/signalling-port.js';
-import { moveTimes } from './model/clock-offset.js';
-import type { PromptFiles } from '../prompts/prompt-resolver.js';
+import { shiftTimestamps } from './model/clock-offset.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
 
-/** How a target is reached, and what it is offered. */
+/** How to reach a target, and the media profile to offer it. */
 export type Route = Omit<OutgoingCall, 'legId' | 'sdp'> & { readonly media: MediaProfile };
 
-/** What of the house a call needs; each answers at once. */
+/** The services that a call needs from call control. All are synchronous. */
 export interface CallHouse {
-  /** Undefined: nobody can be reached there now. */
+  /** Resolves a target; returns undefined if it is currently unreachable. */
   findRoute(target: Target, state: CallState): Route | undefined;
   enqueue(callId: string, place: Place): void;
   leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
   moveInQueue(callId: string, place: Place): void;
-  /** Whoever has the call is called back from this place. */
-  keepPlace(state: CallState, place: Place, reason: KeptPlace['reason']): void;
+  /** Creates a callback request for the caller with this queue position. */
+  requestCallback(state: CallState, place: Place, reason: CallbackRequest['reason']): void;
   raiseEmergency(callId: string, trigger: string): void;
   undoEmergency(callId: string): void;
   claimOffer(offerId: string, seatId: string): void;
-  /** @param why forNow: it may have it in a moment; unrung: its phone did not ring; undefined: somebody there has refused it */
+  /**
+   * Returns an offer to the ACD.
+   * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
+   */
   refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
   outsideFailed(callId: string): void;
-  /** Nothing is heard of the party, and nobody reaches him. */
+  /** Reports a party that sends no media and cannot be reached. */
   partyLost(legId: string): void;
   seatBusy(seatId: string, callId: string): void;
   seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
-  /** The partner takes calls, and can ring somebody. */
+  /** Whether the partner accepts calls and has seats to ring. */
   hasPartnerForCalls(): boolean;
-  /** A leg of the call is known by this id from now on. */
-  ownLeg(legId: string, call: RunningCall): void;
-  /** For another call of this one at the relay. */
+  /** Registers a leg as belonging to the call. */
+  ownLeg(legId: string, call: CallSession): void;
+  /** Creates an ID for another rtpengine session of this call. */
   newMediaCallId(callId: string): string;
-  /** What whoever is answered by nobody hears first: files, one after another. */
+  /** Returns the greeting files, in order, for a caller who is answered by the system. */
   greeting(state: CallState): readonly string[];
   onState(state: CallState): void;
   onStep(state: CallState, step: CallStep): void;
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
 }
 
-export interface RunningCallOptions {
+export interface CallSessionOptions {
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
   readonly house: CallHouse;
-  readonly prompts: PromptFiles;
-  /** How long a free seat rings before the caller is answered and greeted; 0: he is answered at once. */
+  readonly prompts: PromptResolver;
+  /** How long a free seat rings before the caller is answered and greeted; 0 answers immediately. */
   readonly ringFirstMs: number;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Music is played again and again for as long as anybody waits. */
-const MUSIC_TIMES = 1000;
-/** The queue has offered a seat by then, also one of the partner's. */
-const OFFERED_MS = 50;
+/** Repeat count for music on hold, high enough to outlast any wait. */
+const MOH_REPEATS = 1000;
+/** By this time the ACD has offered a seat, including one of the partner's. */
+const OFFER_DELAY_MS = 50;
 /**
- * A relay that hangs refuses at once. Without a pause whoever waits would be offered to every seat of both nodes within
- * milliseconds, which overloads the partner too (measured: 1645 offers in eight outages of 2 s).
+ * Pause before the next seat is tried. A hung rtpengine fails immediately, so without it a caller would be offered to
+ * every seat on both nodes within milliseconds, overloading the partner too (measured: 1645 offers in eight outages of
+ * 2 s).
  */
-const NEXT_SEAT_MS = 500;
-/** No person answers sooner. */
+const NEXT_SEAT_DELAY_MS = 500;
+/** Delay before the greeting; no person answers faster than this. */
 const GREETING_AFTER_MS = 300;
-/** An INVITE of ours that crosses one of theirs is refused (RFC 3261 14.2). */
+/** Delay before a rekey, because our INVITE is rejected if it crosses the party's (RFC 3261 14.2). */
 const REKEY_AFTER_MS = 200;
-/** A telephone answers a re-INVITE by then. */
-const ANSWER_MS_MAX = 1000;
-/** Who gets other media has it by then, or cannot be reached. */
-const RENEWED_MS_MAX = 2000;
-/** Together more than phones wait until they register again. */
-const AGAIN_MS = 1000;
+/** A phone answers a re-INVITE within this time. */
+const REINVITE_TIMEOUT_MS = 1000;
+/** Within this time a party has accepted new media or is unreachable. */
+const MEDIA_RENEWAL_TIMEOUT_MS = 2000;
+/** Interval times tries exceeds the longest time until a phone re-registers. */
+const RETRY_MS = 1000;
 const TRIES = 130;
-/** Of a party that comes from another call, while others wait for it. */
+/** Fewer tries for a party that joins from another call, because others are waiting. */
 const JOIN_TRIES = 3;
-/** Of a phone that rang when its node died. */
+/** How long a phone may still be ringing for a node that has failed. */
 const OLD_RING_MS = 2000;
-/** The engine gives up after 5 s whoever rang for a call control that died (sip-engine-json.ts). */
+/** The engine cancels the INVITEs of a crashed call control after 5 s (sip-engine-json.ts). */
 const OLD_INVITE_MS = 6000;
-/** Of an emergency that nobody takes: before the shortest patience of a network. */
+/** Maximum ringback time for an unanswered emergency; below the shortest timeout of any carrier network. */
 const RING_MS_MAX = 45_000;
-/** How long a farewell may take when nobody knows its length. */
-const FAREWELL_MS_MAX = 15_000;
-/** Without a reason each abort makes one, with a stack trace. */
+/** Upper limit on the wait for each file of a closing announcement. */
+const CLOSING_ANNOUNCEMENT_MS_MAX = 15_000;
+/** A shared abort reason; otherwise each abort creates an error with a stack trace. */
 const GONE = new Error('the caller has gone');
 
 function statusOf(error: unknown): number {
@@ -121,19 +125,22 @@ function statusOf(error: unknown): number {
   return isOperatingError(error) ? 503 : 500;
 }
 
-function isRelayIll(error: unknown): boolean {
+function isRelayUnavailable(error: unknown): boolean {
   return isOperatingError(error, 'MEDIA_NO_ANSWER') || isOperatingError(error, 'MEDIA_UNREACHABLE');
 }
 
-/** It has an offer of its own under way (491), or lost its connection with the node that died (503). */
-function isForNow(error: unknown): boolean {
+/**
+ * Whether the failure is transient: the party has its own offer pending (491) or lost its connection to a failed node
+ * (503).
+ */
+function isTransientFailure(error: unknown): boolean {
   return (
     isOperatingError(error, 'SIGNALLING_REFUSED') && [491, 503].includes(Number(error.details['status']))
   );
 }
 
-/** Both parties are to be heard. */
-export function isTalk({ name, caller, other }: CallState): boolean {
+/** Whether the call is connected and neither party is on hold. */
+export function isTwoWayAudio({ name, caller, other }: CallState): boolean {
   return name === 'talking' && !caller.isHolding && other?.isHolding === false;
 }
 
@@ -141,8 +148,10 @@ function isSrtp({ sdp }: Leg): boolean {
   return sdp.includes('RTP/SAVP');
 }
 
-/** @returns their tags at the relay. Where both do, it may still have a key of its own with each. */
-export function encryptingIn({ caller, other }: CallState): readonly string[] {
+/**
+ * Returns the rtpengine tags of the legs that use SRTP. If both do, rtpengine may still use a separate key with each.
+ */
+export function srtpLegTags({ caller, other }: CallState): readonly string[] {
   return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
 }
 
@@ -150,43 +159,50 @@ type Handlers = {
   readonly [K in CallEffect['kind']]: (effect: Extract<CallEffect, { kind: K }>) => void;
 };
 
-export class RunningCall {
-  readonly #options: RunningCallOptions;
+export class CallSession {
+  readonly #options: CallSessionOptions;
   readonly #log: Log;
   readonly #events: CallEvent[] = [];
   #state: CallState;
   #isRunning = false;
-  /** Commands to the relay, in order. */
+  /** Serialises this call's rtpengine commands. */
   #relay: Promise<unknown> = Promise.resolve();
-  /** All that gives both parties media anew, in order: a phone that is offered two at a time keeps the wrong one. */
+  /**
+   * Serialises operations that give both parties new media. A phone that gets two offers at once keeps the wrong one.
+   */
   #renewal: Promise<void> = Promise.resolve();
   #renewals = 0;
-  /** Who hears music now. */
+  /** Legs that are on music on hold. */
   readonly #music = new Set<string>();
-  /** To whom the relay plays something. */
+  /** Legs to which rtpengine is playing a file. */
   readonly #playing = new Set<string>();
-  /** Of those, who is not heard by whoever holds him. */
+  /** Those of the legs whose own media is blocked towards the party that holds them. */
   readonly #silenced = new Set<string>();
-  /** Their media is elsewhere at the relay, and they have not taken that yet. */
-  readonly #untold = new Set<string>();
+  /** Legs whose rtpengine media has changed and that have not accepted the re-INVITE yet. */
+  readonly #reinvitePending = new Set<string>();
   #isGreeted = false;
-  /** Files that the caller is to hear once he is answered. */
+  /** Files to play once the caller has been answered and greeted. */
   readonly #afterGreeting: string[] = [];
-  /** What the caller hears before music goes on: files played together would cut each other off. */
-  #speech: { readonly files: string[]; readonly stopped: AbortController } | undefined;
-  /** Legs that send to the caller without the relay. */
-  readonly #passed = new Set<string>();
+  /**
+   * The announcements queued for the caller before music resumes. Played concurrently, they would cut each other off.
+   */
+  #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
+  /** Legs that exchange media directly with the caller, bypassing rtpengine. */
+  readonly #directMediaLegs = new Set<string>();
   #adoptedMs = -Infinity;
-  /** The relay's call whose ports are in the INVITE of each leg that rings: while others talk on it has one for itself. */
+  /**
+   * The rtpengine session offered in each ringing leg's INVITE. A leg gets a separate session while the other parties
+   * stay connected.
+   */
   readonly #offeredAt = new Map<string, string>();
-  /** Whom the caller has heard before anybody answered. */
+  /** The leg whose early media the caller has heard. */
   #earlyLegId: string | undefined;
-  /** Of the relay's call for which keys are due. */
-  #freshId: string | undefined;
-  #isLetGo = false;
-  /** Undefined: it was not asked for. */
+  /** The new media call ID of a pending SRTP rekey. */
+  #pendingRekeyId: string | undefined;
+  #isHandedOff = false;
+  /** The pending or completed answer to the caller; undefined if none was requested. */
   #answering: Promise<boolean> | undefined;
-  #farewell: Promise<void> = Promise.resolve();
+  #closingAnnouncement: Promise<void> = Promise.resolve();
   readonly #hasHungUp = new AbortController();
 
   readonly #handlers: Handlers = {
@@ -194,13 +210,13 @@ export class RunningCall {
       const { signalling, house } = this.#options;
       const { legId } = this.#state.caller;
       signalling.ringBack(legId);
-      // Without a partner a seat that rings here is surer than a line that may be dead.
+      // Without a partner, a seat ringing here is more reliable than an external line that may be down.
       if (isUrgent(this.#state) && house.hasPartnerForCalls()) signalling.keepServing(legId);
       if (this.#state.place !== undefined) this.#answerInTime();
     },
-    hearEarly: ({ legId, early }) => void this.#quietly(() => this.#hearEarly(legId, early)),
+    playEarlyMedia: ({ legId, early }) => void this.#logOnError(() => this.#playEarlyMedia(legId, early)),
     greetCaller: () => {
-      this.#options.clock.schedule(OFFERED_MS, () => {
+      this.#options.clock.schedule(OFFER_DELAY_MS, () => {
         this.#greet();
       });
     },
@@ -211,11 +227,11 @@ export class RunningCall {
       this.#options.signalling.refuse(this.#state.caller.legId, status);
     },
     farewell: ({ legId, reason }) => {
-      this.#farewell = this.#quietly(() => this.#sayFarewell(legId, reason));
+      this.#closingAnnouncement = this.#logOnError(() => this.#playClosingAnnouncement(legId, reason));
     },
     ring: ({ legId, target }) => {
       this.#ring(legId, target).catch((error: unknown) => {
-        this.#giveUp(error);
+        this.#abort(error);
       });
     },
     join: ({ legId, sdp }) => void this.#join(legId, sdp),
@@ -223,22 +239,22 @@ export class RunningCall {
     endLeg: ({ legId, isTaken }) => {
       this.#options.signalling.end(legId, isTaken);
     },
-    startMusic: ({ legId }) => void this.#quietly(() => this.#startMusic(legId)),
-    stopMusic: ({ legId }) => void this.#quietly(() => this.#stopMusic(legId)),
+    startMusic: ({ legId }) => void this.#logOnError(() => this.#startMusic(legId)),
+    stopMusic: ({ legId }) => void this.#logOnError(() => this.#stopMusic(legId)),
     enqueue: ({ place }) => {
       this.#options.house.enqueue(this.#state.callId, place);
     },
     leaveQueue: ({ why }) => {
       this.#options.house.leaveQueue(this.#state.callId, why);
     },
-    keepPlace: ({ place }) => {
-      this.#options.house.keepPlace(this.#state, place, 'asked');
+    requestCallback: ({ place }) => {
+      this.#options.house.requestCallback(this.#state, place, 'asked');
     },
     claimOffer: ({ offerId, seatId }) => {
       this.#options.house.claimOffer(offerId, seatId);
     },
     refuseOffer: ({ offerId, seatId, status, isUnrung }) => {
-      const why = this.#isWayIll(status) ? 'forNow' : isUnrung === true ? 'unrung' : undefined;
+      const why = this.#isTransientStatus(status) ? 'forNow' : isUnrung === true ? 'unrung' : undefined;
       this.#options.house.refuseOffer(offerId, seatId, why);
     },
     outsideFailed: () => {
@@ -262,12 +278,12 @@ export class RunningCall {
     notifyTransfer: ({ legId, status }) => {
       this.#options.signalling.notifyReferral(legId, status);
     },
-    unblockMedia: () => void this.#quietly(() => this.#unblock()),
-    restoreTalk: () => void this.#renew(() => this.#restoreTalk()),
+    unblockMedia: () => void this.#logOnError(() => this.#unblock()),
+    restoreTalk: () => void this.#renew(() => this.#restoreBridge()),
     rebuildMedia: () => {
       const { mediaCallId } = this.#state;
       void this.#renew(async () => {
-        // Fresh keys may have given the call another one at the relay meanwhile, or it may be over.
+        // A rekey may have replaced the session in the meantime, or the call may have ended.
         const { name, mediaCallId: known } = this.#state;
         if (name !== 'ended' && known === mediaCallId) await this.#rebuild();
       });
@@ -281,7 +297,7 @@ export class RunningCall {
     },
   };
 
-  constructor(state: CallState, options: RunningCallOptions) {
+  constructor(state: CallState, options: CallSessionOptions) {
     this.#state = state;
     this.#options = options;
     this.#log = options.log.child({ call: state.callId });
@@ -292,9 +308,9 @@ export class RunningCall {
   }
 
   apply(event: CallEvent): void {
-    // The partner would read that it has ended.
-    if (this.#isLetGo) return;
-    // Nobody is left to hear the end of it.
+    // Ignore events after a handoff; otherwise the partner would read the call as ended.
+    if (this.#isHandedOff) return;
+    // Abort any announcement, because the caller has gone.
     if (event.kind === 'legEnded' && event.legId === this.#state.caller.legId) this.#hasHungUp.abort(GONE);
     this.#events.push(event);
     if (this.#isRunning) return;
@@ -302,14 +318,17 @@ export class RunningCall {
     try {
       for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift()) this.#step(next);
     } catch (error) {
-      this.#giveUp(error);
+      this.#abort(error);
     } finally {
       this.#isRunning = false;
     }
   }
 
-  /** A fault of ours ends this one call: out of an event of SIP or of a timer it would end the process, and with it all. */
-  #giveUp(error: unknown): void {
+  /**
+   * Ends this call after an internal error. Thrown from a SIP event or a timer, the error would crash the process that
+   * handles every call.
+   */
+  #abort(error: unknown): void {
     const { media, signalling, house } = this.#options;
     const { caller, other, joining, ringing, callId, mediaCallId } = this.#state;
     this.#log.error({ err: error }, 'the call is given up');
@@ -318,20 +337,20 @@ export class RunningCall {
     this.#forgetOffers();
     const legs = [caller, other, joining?.leg, ...Object.values(ringing)];
     for (const leg of legs) if (leg !== undefined) signalling.end(leg.legId);
-    // It may be the queue that is at fault: whatever else has the call lets it go all the same.
+    // The ACD itself may be at fault, so the other components must release the call regardless.
     this.#safely(() => {
       house.leaveQueue(callId, 'elsewhere');
     });
     this.#safely(() => {
       house.onClosed(this.#state, 'internalError', undefined);
     });
-    void this.#quietly(async () => {
+    void this.#logOnError(async () => {
       await media.close(mediaCallId);
     });
   }
 
-  /** A call of a process that is gone: its caller has been greeted. */
-  goOn({ state, effects }: CallTransition): void {
+  /** Resumes a call adopted from another process. Its caller is not greeted again. */
+  resume({ state, effects }: CallTransition): void {
     this.#isGreeted = true;
     this.#adoptedMs = this.#options.clock.monotonicMs();
     this.#options.media.adopt(state.mediaCallId);
@@ -340,72 +359,83 @@ export class RunningCall {
     try {
       for (const effect of effects) this.#run(effect);
     } catch (error) {
-      this.#giveUp(error);
+      this.#abort(error);
     }
   }
 
-  /** The relay was ill when the caller was answered: he hears of it as soon as somebody talks to him over it. */
+  /**
+   * Records that rtpengine was failing when the caller was answered. The caller gets a re-INVITE when bridged through
+   * it.
+   */
   answeredWithoutRelay(): void {
-    this.#untold.add(this.#state.caller.legId);
+    this.#reinvitePending.add(this.#state.caller.legId);
   }
 
-  /** The queue has other seats, and offers one that is busy again. Nobody stands in for who was dialled. */
+  /** Applies only to direct calls, which have no alternative target. The ACD has other seats and retries a busy one. */
   get #oldInviteUntilMs(): number {
     return this.#state.place === undefined ? this.#adoptedMs + OLD_INVITE_MS : -Infinity;
   }
 
-  /** The relay, or the connection with the phone; or the phone has not heard yet that the ring before a takeover is over. */
-  #isWayIll(status: number): boolean {
+  /**
+   * Whether the failure is transient: rtpengine or the phone's connection failed, or the phone is still ringing from
+   * before a takeover.
+   */
+  #isTransientStatus(status: number): boolean {
     const isFresh = this.#options.clock.monotonicMs() - this.#adoptedMs < OLD_RING_MS;
     return (status >= 500 && status < 600) || (status === 486 && isFresh);
   }
 
   onClockSet(byMs: number): void {
-    this.#state = moveTimes(this.#state, byMs);
+    this.#state = shiftTimestamps(this.#state, byMs);
     this.#options.house.onState(this.#state);
   }
 
-  /** Somebody else goes on with it: nothing is done any more, whatever still comes. @returns its legs */
-  letGo(): readonly string[] {
+  /**
+   * Stops handling a call that continues elsewhere; later events are ignored.
+   * @returns The call's leg IDs.
+   */
+  handOff(): readonly string[] {
     const { caller, other, joining, ringing } = this.#state;
-    this.#isLetGo = true;
+    this.#isHandedOff = true;
     this.#hasHungUp.abort(GONE);
     this.#music.clear();
     this.#events.length = 0;
     this.#forgetOffers();
-    // An offer that is still being made for a seat leads to no INVITE.
+    // Clear the ringing legs so that an offer still being prepared sends no INVITE.
     this.#state = { ...this.#state, name: 'ended', ringing: {} };
     const legs = [caller, other, joining?.leg, ...Object.values(ringing)];
     return legs.flatMap((leg) => (leg === undefined ? [] : [leg.legId]));
   }
 
   /**
-   * A party has offered anew.
-   * @param ours what it was offered or answered last
-   * @returns the answer for it; undefined: not now, he or somebody else is being brought to the call
-   * @throws what the relay throws
+   * Handles an SDP offer in a re-INVITE or UPDATE.
+   * @param ours The SDP last sent on this leg.
+   * @returns The SDP answer, or undefined while a leg is being bridged or media is being rebuilt; the request is then
+   *   rejected with 491 (RFC 3261 section 14).
+   * @throws Any rtpengine error.
    */
   async renew(legId: string, sdp: string, ours: string): Promise<string | undefined> {
     const { caller, other, joining } = this.#state;
-    // The relay would join him with what he offered before.
+    // rtpengine would bridge the leg using its previous SDP.
     if (joining?.leg.legId === legId) return undefined;
     const leg = caller.legId === legId ? caller : other;
     if (leg?.legId !== legId) return ours;
-    const same = this.#untold.has(legId) ? undefined : answerSameMedia(ours, leg.sdp, sdp);
+    const same = this.#reinvitePending.has(legId) ? undefined : answerSameMedia(ours, leg.sdp, sdp);
     if (same === undefined) return this.#renewAtRelay(leg, sdp);
     this.apply({ kind: 'legRenegotiated', legId, sdp, isHold: isHold(sdp) });
     return same;
   }
 
   /**
-   * @returns undefined: somebody else is on his way (an offer from one of three ends rtpengine 10.5.3, and with it the media of all
-   * calls, measured), or both get other media just now
+   * Passes a party's new offer to rtpengine.
+   * @returns undefined while both parties are getting new media, or while a third party is joining. An offer from one
+   *   of three parties crashes rtpengine 10.5.3 and with it the media of all calls (measured).
    */
   async #renewAtRelay(leg: Leg, sdp: string): Promise<string | undefined> {
     if (this.#isRenewing) return undefined;
     const { legId } = leg;
-    const spoken = codecOf(this.#agreed(leg));
-    // Both may offer at the same time: the second one meets what the first has changed.
+    const previousCodec = codecOf(this.#agreed(leg));
+    // Both parties may offer at once, so read the state only after the first offer has been applied.
     return this.#inOrder(async () => {
       const { name, caller, other, joining } = this.#state;
       const isTalking = name === 'talking' && other !== undefined;
@@ -413,67 +443,71 @@ export class RunningCall {
       const counterpart = legId === caller.legId ? other : caller;
       const party = isTalking && counterpart ? this.#asJoined(counterpart) : undefined;
       const answer = await this.#options.media.renew(this.#mediaLeg(legId), sdp, party);
-      this.#untold.delete(legId);
+      this.#reinvitePending.delete(legId);
       this.apply({ kind: 'legRenegotiated', legId, sdp, isHold: isHold(sdp) });
-      // What is played goes on in the codec in which it began.
-      if (codecOf(answer) !== spoken) void this.#quietly(() => this.#playMusic(legId));
+      // Restart playback, which otherwise continues in its original codec.
+      if (codecOf(answer) !== previousCodec) void this.#logOnError(() => this.#playMusic(legId));
       return answer;
     });
   }
 
-  /** Where two have each other's key, a new one of the one is told to the other; all else the relay does by itself. */
+  /**
+   * Describes the peer for `renew`. If the parties use each other's SRTP keys, a new key is sent to the peer; rtpengine
+   * handles all other changes itself.
+   */
   #asJoined(party: Leg): JoinedLeg {
     const { legId, sdp } = party;
     const { signalling, clock } = this.#options;
     const agreed = this.#agreed(party);
     const answerTo = async (offer: string): Promise<string> => {
-      const told = signalling.toldTo(legId);
-      if (told === undefined || isSameKey(sdp, told, offer)) return agreed;
-      const telling = this.#tell(legId, offer, 0).catch((error: unknown) => {
+      const lastSdp = signalling.lastSentSdp(legId);
+      if (lastSdp === undefined || isSameKey(sdp, lastSdp, offer)) return agreed;
+      const reinvite = this.#reinvite(legId, offer, 0).catch((error: unknown) => {
         this.#log.warn({ err: error, leg: legId }, 'the other party does not take the new key');
       });
-      // Who has offered waits, and with him all that this call asks of the relay.
-      const answered = await Promise.race([telling, clock.sleep(ANSWER_MS_MAX)]);
+      // Limit the wait, because the offering party and all rtpengine commands of this call are blocked meanwhile.
+      const answered = await Promise.race([reinvite, clock.sleep(REINVITE_TIMEOUT_MS)]);
       if (typeof answered === 'string') return answered;
-      void telling
-        .then(() => clock.sleep(AGAIN_MS))
+      void reinvite
+        .then(() => clock.sleep(RETRY_MS))
         .then(() => {
-          this.#loseMedia(legId);
+          this.#requestMediaRebuild(legId);
         });
       return agreed;
     };
     return { leg: this.#mediaLeg(legId), sdp: agreed, answerTo };
   }
 
-  /** Both parties get other media: that sets right whatever they have been told of each other. */
-  #loseMedia(legId: string): void {
+  /** Rebuilds both parties' media, which corrects any stale SDP that they hold. */
+  #requestMediaRebuild(legId: string): void {
     if (this.#state.name === 'talking' && this.#isHere(legId)) this.apply({ kind: 'mediaLost' });
   }
 
-  /** What the party speaks of all that it could. */
+  /** Returns the party's SDP reduced to the codec in use. */
   #agreed({ legId, sdp }: Pick<Leg, 'legId' | 'sdp'>): string {
-    return withAgreedCodec(sdp, this.#options.signalling.toldTo(legId));
+    return withAgreedCodec(sdp, this.#options.signalling.lastSentSdp(legId));
   }
 
   /**
-   * Something to say to who waits; music goes on after it.
-   * @param ifBusy what is true only now is left out while he hears something else, or is not answered yet
+   * Plays an announcement to a waiting caller; music on hold resumes afterwards.
+   * @param ifBusy `skip` drops a time-sensitive announcement if the caller is hearing another one or is not answered
+   *   yet.
    */
   announce(files: readonly string[], ifBusy: 'wait' | 'skip'): void {
     const { caller } = this.#state;
     if (!this.#music.has(caller.legId)) {
       if (ifBusy === 'wait') this.#afterGreeting.push(...files);
-    } else if (ifBusy === 'wait' || this.#speech === undefined)
-      void this.#quietly(() => this.#say(caller.legId, files));
+    } else if (ifBusy === 'wait' || this.#announcements === undefined)
+      void this.#logOnError(() => this.#playAnnouncements(caller.legId, files));
   }
 
   /**
-   * Whatever the relay played ended with it: it writes down who talks with whom, and not what they hear besides. Who was silenced
-   * when it wrote last is so again.
+   * Restores playback after an rtpengine restart. rtpengine saves the bridges but not the playback, and restores the
+   * media blocks of its last save.
    */
-  playAgain(): void {
-    if (this.#state.wasSilenced) void this.#quietly(() => this.#unblock());
-    for (const legId of this.#music) void this.#quietly(() => this.#playMusic(legId));
+  restorePlayback(): void {
+    if (this.#state.wasSilenced) void this.#logOnError(() => this.#unblock());
+    for (const legId of this.#music) void this.#logOnError(() => this.#playMusic(legId));
   }
 
   #step(event: CallEvent): void {
@@ -482,38 +516,38 @@ export class RunningCall {
     this.#state = state;
     house.onState(state);
     for (const effect of effects) this.#run(effect);
-    // Music for a leg that has left would silence those who are still here.
+    // Music for a leg that has left would block the remaining legs.
     for (const legId of this.#music) if (!this.#isHere(legId)) this.#music.delete(legId);
     this.#forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));
-    if (this.#freshId !== undefined && isTalk(state)) this.#rekeyLater(this.#freshId);
+    if (this.#pendingRekeyId !== undefined && isTwoWayAudio(state)) this.#rekeyLater(this.#pendingRekeyId);
   }
 
-  /** Who has been taken back has not heard our answer to that yet. */
-  #rekeyLater(freshId: string): void {
-    this.#freshId = undefined;
-    this.#options.clock.schedule(REKEY_AFTER_MS, () => void this.rekey(freshId));
+  /** Delays the rekey, because a party that has just resumed from hold has not received our answer yet. */
+  #rekeyLater(rekeyId: string): void {
+    this.#pendingRekeyId = undefined;
+    this.#options.clock.schedule(REKEY_AFTER_MS, () => void this.rekey(rekeyId));
   }
 
   #run(effect: CallEffect): void {
-    // The table has a handler for the kind of each effect; TypeScript cannot tie the two together.
+    // The table has a handler for each effect kind, but TypeScript cannot correlate the two types.
     (this.#handlers[effect.kind] as (effect: CallEffect) => void)(effect);
   }
 
   #greet(): void {
     const { signalling, clock, ringFirstMs } = this.#options;
-    if (!this.#isUnheard()) return;
+    if (!this.#needsGreeting()) return;
     const answer = (): void => {
-      if (this.#isUnheard()) this.#answering = this.#answerCaller(this.#state.caller);
+      if (this.#needsGreeting()) this.#answering = this.#answerCaller(this.#state.caller);
     };
-    if (ringFirstMs > OFFERED_MS && Object.keys(this.#state.ringing).length > 0) {
+    if (ringFirstMs > OFFER_DELAY_MS && Object.keys(this.#state.ringing).length > 0) {
       signalling.ringBack(this.#state.caller.legId);
-      clock.schedule(ringFirstMs - OFFERED_MS, answer);
+      clock.schedule(ringFirstMs - OFFER_DELAY_MS, answer);
     } else answer();
   }
 
   /**
-   * Networks give a call up that rings for long, mobile ones after a minute: whoever has waited in vain until shortly before is
-   * answered, and hears music. They count from his INVITE, also when it has come here from a process or a node that died.
+   * Answers the caller with music on hold shortly before the carrier would give up ringing; mobile networks do so after
+   * a minute. The time counts from the original INVITE, even if the call was adopted from a failed process or node.
    */
   #answerInTime(): void {
     const { clock } = this.#options;
@@ -527,14 +561,20 @@ export class RunningCall {
     });
   }
 
-  /** He waits, and nobody answers him: an emergency goes on hearing ringing until a person does. */
-  #isUnheard(): boolean {
+  /**
+   * Whether an ordinary caller is queued and not answered yet. An emergency keeps hearing ringback until a person
+   * answers.
+   */
+  #needsGreeting(): boolean {
     const { name, caller, place } = this.#state;
     const isWaiting = name === 'seeking' && place !== undefined && place.trigger === undefined;
     return isWaiting && !caller.isAnswered && this.#answering === undefined;
   }
 
-  /** @returns whether the 200 is out */
+  /**
+   * Answers the caller.
+   * @returns Whether the 200 OK was sent.
+   */
   async #answerCaller({ legId, sdp }: Leg): Promise<boolean> {
     const { media, signalling } = this.#options;
     const { mediaCallId } = this.#state;
@@ -542,7 +582,7 @@ export class RunningCall {
       const answer = await this.#inOrder(() => media.openAlone(this.#mediaLeg(legId), sdp));
       const isOut = await signalling.answer(legId, answer);
       if (isOut) this.apply({ kind: 'callerAnswered' });
-      this.#mendAnswer(isOut, mediaCallId);
+      this.#rebuildIfSessionChanged(isOut, mediaCallId);
       return isOut;
     } catch (error) {
       this.#log.error({ err: error }, 'the caller cannot be answered');
@@ -562,39 +602,43 @@ export class RunningCall {
     const { media: profile, ...rest } = route;
     try {
       await this.#untilRenewed();
-      const sdp = await (talksOn(this.#state)
-        ? this.#offerAside(legId, profile)
-        : this.#offerTogether(legId, profile));
-      // It may have been withdrawn meanwhile.
+      const sdp = await (staysConnected(this.#state)
+        ? this.#offerInSeparateSession(legId, profile)
+        : this.#offerInSession(legId, profile));
+      // The offer may have been withdrawn in the meantime.
       if (this.#state.ringing[legId] !== undefined)
         signalling.call({ ...rest, legId, sdp, oldInviteUntilMs: this.#oldInviteUntilMs });
     } catch (error) {
       this.#log.error({ err: error, leg: legId }, 'nothing can be offered to the leg');
       const { caller, ringing } = this.#state;
-      // It is the caller's own offer: no other seat could take it, but he may offer something else.
+      // The caller's own offer is at fault, so no other seat could take it. After a 488 the caller may try another
+      // offer.
       if (isOperatingError(error, 'MEDIA_NO_CODEC') && !caller.isAnswered)
         this.apply({ kind: 'callerAnswerFailed', status: 488 });
-      else if (!this.#canPass(error, profile)) {
+      else if (!this.#canUseDirectMedia(error, profile)) {
         this.#sendElsewhere(error);
         const isQueued = this.#state.place !== undefined && !isUrgent(this.#state);
-        if (isQueued && isRelayIll(error)) await this.#options.clock.sleep(NEXT_SEAT_MS);
+        if (isQueued && isRelayUnavailable(error)) await this.#options.clock.sleep(NEXT_SEAT_DELAY_MS);
         this.apply({ kind: 'legFailed', legId, status: statusOf(error) });
       } else if (ringing[legId] !== undefined) {
-        this.#passed.add(legId);
+        this.#directMediaLegs.add(legId);
         signalling.call({ ...rest, legId, sdp: caller.sdp });
       }
     }
   }
 
-  #offerTogether(legId: string, profile: MediaProfile): Promise<string> {
+  #offerInSession(legId: string, profile: MediaProfile): Promise<string> {
     this.#offeredAt.set(legId, this.#state.mediaCallId);
     const offered = this.#offerFromCaller(legId, profile);
-    void this.#quietly(() => this.#hearKeys(offered));
+    void this.#logOnError(() => this.#keepDtmfDetection(offered));
     return offered;
   }
 
-  /** The relay tells the keys of who waits only while his last offer has an answer (measured): nobody gives one again. */
-  #hearKeys(offered: Promise<unknown>): Promise<void> {
+  /**
+   * Re-answers the waiting caller's media. rtpengine reports DTMF only while the caller's last offer has an answer
+   * (measured), so the placeholder peer supplies one.
+   */
+  #keepDtmfDetection(offered: Promise<unknown>): Promise<void> {
     return this.#inOrder(async () => {
       await offered;
       const { name, caller, place } = this.#state;
@@ -607,14 +651,15 @@ export class RunningCall {
   }
 
   /**
-   * An offer that has waited for a relay which came back empty opens the call anew under its old name, so that nobody misses it
-   * there. The caller would go on sending to the port of before.
-   * @param answer what the relay would tell him now
+   * Rebuilds the media if the caller's port has changed. An offer that waited for an rtpengine that restarted empty
+   * recreates the session under its old ID, so the loss goes undetected and the caller would keep sending to the old
+   * port.
+   * @param answer The SDP that rtpengine would now give the caller.
    */
   #checkPort(answer: string): void {
     const { legId, isAnswered } = this.#state.caller;
-    if (!isAnswered || this.#isRenewing || this.#untold.has(legId)) return;
-    if (!isAtOtherPort(this.#options.signalling.toldTo(legId) ?? '', answer)) return;
+    if (!isAnswered || this.#isRenewing || this.#reinvitePending.has(legId)) return;
+    if (!isAtOtherPort(this.#options.signalling.lastSentSdp(legId) ?? '', answer)) return;
     this.#log.warn({ leg: legId }, 'the relay has the caller at another port than he was told');
     this.apply({ kind: 'mediaLost' });
   }
@@ -625,107 +670,137 @@ export class RunningCall {
     return this.#inOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile));
   }
 
-  /** An offer from the media of the talk would take the patient's away from who talks to him (measured). */
-  #offerAside(legId: string, profile: MediaProfile): Promise<string> {
+  /**
+   * Offers from a separate session. An offer from the connected session would cut the patient's audio to the current
+   * agent (measured).
+   */
+  #offerInSeparateSession(legId: string, profile: MediaProfile): Promise<string> {
     const mediaCallId = `${this.#state.mediaCallId}-${legId}`;
     this.#offeredAt.set(legId, mediaCallId);
     return this.#options.media.offerAlone({ ...this.#mediaLeg(legId), mediaCallId }, profile);
   }
 
-  /** @param except legs that still need theirs */
+  /**
+   * Releases the sessions that were created for ringing legs.
+   * @param except Legs that still need theirs.
+   */
   #forgetOffers(except: readonly string[] = []): void {
     for (const [legId, mediaCallId] of this.#offeredAt) {
       if (except.includes(legId)) continue;
       this.#offeredAt.delete(legId);
       if (mediaCallId === this.#state.mediaCallId) continue;
-      void this.#quietly(async () => {
+      void this.#logOnError(async () => {
         await this.#options.media.close(mediaCallId);
       });
     }
   }
 
-  /** An emergency without a relay: both parties send to each other, as far as they speak the same (rule 19c). */
-  #canPass(error: unknown, profile: MediaProfile): boolean {
+  /**
+   * Whether an emergency can bypass a failing rtpengine with direct media, which requires matching RTP profiles (rule
+   * 19c).
+   */
+  #canUseDirectMedia(error: unknown, profile: MediaProfile): boolean {
     const { place, caller } = this.#state;
-    return isRelayIll(error) && place?.trigger !== undefined && isSrtp(caller) === (profile === 'srtp');
+    return (
+      isRelayUnavailable(error) && place?.trigger !== undefined && isSrtp(caller) === (profile === 'srtp')
+    );
   }
 
-  /** An emergency that no seat can take without a relay has that of the partner, unless somebody rings here all the same. */
+  /**
+   * Sends an emergency that no seat can take without rtpengine to the partner, unless another seat is still ringing
+   * here.
+   */
   #sendElsewhere(error: unknown): void {
     const { signalling, house } = this.#options;
     const { name, caller, ringing } = this.#state;
     const isLast = name === 'seeking' && Object.keys(ringing).length <= 1;
-    if (isRelayIll(error) && isUrgent(this.#state) && isLast && house.hasPartnerForCalls())
+    if (isRelayUnavailable(error) && isUrgent(this.#state) && isLast && house.hasPartnerForCalls())
       signalling.sendElsewhere(caller.legId);
   }
 
-  /** @param answered undefined: the party has had media in another call */
+  /**
+   * Bridges the caller with a leg.
+   * @param answered The leg's SDP answer; undefined if the leg comes from another call.
+   */
   async #join(legId: string, answered: string | undefined): Promise<void> {
     const { signalling } = this.#options;
     try {
       await this.#untilRenewed();
       const { caller, mediaCallId } = this.#state;
-      const isPassed = this.#passed.has(legId);
+      const isDirectMedia = this.#directMediaLegs.has(legId);
       const isElsewhere = (this.#offeredAt.get(legId) ?? mediaCallId) !== mediaCallId;
-      const sdp = answered === undefined || isElsewhere ? await this.#bringIn(legId) : answered;
-      const answer = isPassed ? sdp : await this.#connect(caller, legId, sdp);
-      // Who has been answered by the relay before hears of the other party by a re-INVITE.
-      if (isPassed && caller.isAnswered) await signalling.renegotiate(caller.legId, sdp);
-      else if (this.#untold.has(caller.legId))
-        void this.#quietly(async () => {
-          await this.#tell(caller.legId, answer);
+      const sdp = answered === undefined || isElsewhere ? await this.#inviteIntoSession(legId) : answered;
+      const answer = isDirectMedia ? sdp : await this.#connect(caller, legId, sdp);
+      // A caller who was already answered with rtpengine's SDP needs a re-INVITE with the other party's.
+      if (isDirectMedia && caller.isAnswered) await signalling.renegotiate(caller.legId, sdp);
+      else if (this.#reinvitePending.has(caller.legId))
+        void this.#logOnError(async () => {
+          await this.#reinvite(caller.legId, answer);
         });
-      if (!(await this.#hasAnswer(caller, answer, mediaCallId))) return;
+      if (!(await this.#ensureCallerAnswered(caller, answer, mediaCallId))) return;
       this.apply({ kind: 'joined', legId, sdp });
-      if (!isPassed) this.#checkPort(answer);
+      if (!isDirectMedia) this.#checkPort(answer);
     } catch (error) {
       this.#log.error({ err: error, leg: legId }, 'the parties cannot be joined');
       this.apply({ kind: 'joinFailed', legId, status: statusOf(error) });
     }
   }
 
-  /** A party that has media elsewhere is offered that of this call. @returns its answer */
-  async #bringIn(legId: string): Promise<string> {
+  /**
+   * Offers this call's media to a party whose media is in another session.
+   * @returns The party's answer.
+   */
+  async #inviteIntoSession(legId: string): Promise<string> {
     const { joining } = this.#state;
     const offer = await this.#offerFromCaller(legId, profileOf(joining?.leg.sdp ?? ''));
-    return this.#tell(legId, offer, JOIN_TRIES);
+    return this.#reinvite(legId, offer, JOIN_TRIES);
   }
 
-  /** @returns false: he has gone while he was answered, and is told of as ended */
-  async #hasAnswer({ legId, isAnswered }: Leg, answer: string, mediaCallId: string): Promise<boolean> {
-    // A seat may be quicker than our own 200.
+  /**
+   * Answers the caller if necessary.
+   * @returns false if the caller left meanwhile, which is reported as an ended leg.
+   */
+  async #ensureCallerAnswered(
+    { legId, isAnswered }: Leg,
+    answer: string,
+    mediaCallId: string,
+  ): Promise<boolean> {
+    // A seat may answer while our own 200 OK is still in progress.
     if (isAnswered || this.#answering !== undefined) return isAnswered || (await this.#answering) === true;
     const isOut = await this.#options.signalling.answer(legId, answer);
-    this.#mendAnswer(isOut, mediaCallId);
+    this.#rebuildIfSessionChanged(isOut, mediaCallId);
     return isOut;
   }
 
-  /** The relay may have lost the call while the caller was answered with its ports. */
-  #mendAnswer(isOut: boolean, mediaCallId: string): void {
+  /** Rebuilds the media if rtpengine lost the session while the caller was being answered with its ports. */
+  #rebuildIfSessionChanged(isOut: boolean, mediaCallId: string): void {
     if (isOut && this.#state.mediaCallId !== mediaCallId)
       this.#options.clock.schedule(0, () => {
         this.apply({ kind: 'mediaLost' });
       });
   }
 
-  async #hearEarly(legId: string, { status, sdp }: EarlyMedia): Promise<void> {
+  async #playEarlyMedia(legId: string, { status, sdp }: EarlyMedia): Promise<void> {
     const { caller } = this.#state;
     const { signalling } = this.#options;
     try {
       const heard = this.#connect(caller, legId, sdp);
       this.#earlyLegId = legId;
       const answer = await heard;
-      // It may have been answered, or be over, meanwhile.
+      // The leg may have answered or ended in the meantime.
       if (this.#state.ringing[legId] !== undefined)
         signalling.ringBack(caller.legId, { status, sdp: answer });
     } catch (error) {
-      // He hears that it rings, and not what is said.
+      // Fall back to plain ringback without the early media.
       signalling.ringBack(caller.legId);
       throw error;
     }
   }
 
-  /** @returns the answer for the caller */
+  /**
+   * Bridges the two legs in rtpengine.
+   * @returns The SDP answer for the caller.
+   */
   #connect(caller: Leg, legId: string, sdp: string): Promise<string> {
     const { media } = this.#options;
     const { other, wasSilenced } = this.#state;
@@ -738,10 +813,12 @@ export class RunningCall {
     const wasHeardEarly = this.#earlyLegId === legId;
     this.#earlyLegId = undefined;
     return this.#inOrder(async () => {
-      // A second answer to the same offer may name another codec, which the relay would not translate (measured).
+      // Offer again: a second answer to the same offer may name another codec, which rtpengine would not transcode
+      // (measured).
       if (wasHeardEarly) await media.offerFrom(own, this.#agreed(caller), legId, profileOf(sdp));
       const answer = await media.joinTo(own, caller.sdp, joined, sdp, former);
-      // The relay may give him the place of one who has gone while he was silenced, and whoever held that one is silent, too.
+      // The new leg may inherit the block of a leg that left while blocked, and the party that held that leg is blocked
+      // too.
       if (wasSilenced) await media.unblock([own, joined]);
       return answer;
     });
@@ -754,9 +831,12 @@ export class RunningCall {
     const isNew = answeredWallMs === undefined && legId === caller.legId && direction === 'inbound';
     if (isNew && !this.#isGreeted) {
       this.#isGreeted = true;
-      // What is answered at once needs no greeting, and half a word of it would only irritate.
+      // Delay the greeting, so that a caller who is connected immediately does not hear a fragment of it.
       await this.#options.clock.sleep(GREETING_AFTER_MS);
-      await this.#say(legId, [...this.#options.house.greeting(this.#state), ...this.#afterGreeting]);
+      await this.#playAnnouncements(legId, [
+        ...this.#options.house.greeting(this.#state),
+        ...this.#afterGreeting,
+      ]);
     } else await this.#playMusic(legId);
   }
 
@@ -767,7 +847,7 @@ export class RunningCall {
       this.#playing.add(legId);
       await media.play(this.#mediaLeg(legId), this.#silence(legId), {
         file: prompts.music,
-        repeatTimes: MUSIC_TIMES,
+        repeatTimes: MOH_REPEATS,
       });
     });
   }
@@ -775,8 +855,8 @@ export class RunningCall {
   async #stopMusic(legId: string): Promise<void> {
     if (!this.#music.delete(legId)) return;
     if (legId === this.#state.caller.legId) {
-      this.#speech?.stopped.abort();
-      this.#speech = undefined;
+      this.#announcements?.stopped.abort();
+      this.#announcements = undefined;
     }
     const { media } = this.#options;
     await this.#inOrder(async () => {
@@ -784,25 +864,28 @@ export class RunningCall {
     });
   }
 
-  /** One file after another, then music again; nothing more once somebody answers him. */
-  async #say(legId: string, files: readonly string[]): Promise<void> {
+  /** Plays files in order and then resumes music on hold. Stops when the caller is connected. */
+  async #playAnnouncements(legId: string, files: readonly string[]): Promise<void> {
     if (!this.#music.has(legId)) return;
-    if (this.#speech !== undefined) {
-      this.#speech.files.push(...files);
+    if (this.#announcements !== undefined) {
+      this.#announcements.files.push(...files);
       return;
     }
     const speech = { files: [...files], stopped: new AbortController() };
-    this.#speech = speech;
+    this.#announcements = speech;
     try {
-      await this.#sayAll(legId, speech.files, speech.stopped.signal);
+      await this.#playFiles(legId, speech.files, speech.stopped.signal);
     } finally {
-      if (this.#speech === speech) this.#speech = undefined;
+      if (this.#announcements === speech) this.#announcements = undefined;
     }
     if (!speech.stopped.signal.aborted) await this.#playMusic(legId);
   }
 
-  /** @param files more may come while they are said */
-  async #sayAll(legId: string, files: string[], stopped: AbortSignal): Promise<void> {
+  /**
+   * Plays the queued files.
+   * @param files May grow during playback.
+   */
+  async #playFiles(legId: string, files: string[], stopped: AbortSignal): Promise<void> {
     for (let file = files.shift(); file !== undefined; file = files.shift()) {
       if (!this.#music.has(legId) || stopped.aborted) return;
       this.#playing.add(legId);
@@ -811,7 +894,10 @@ export class RunningCall {
     }
   }
 
-  /** @returns how long it is; 0 when it cannot be played: what comes after it is heard all the same */
+  /**
+   * Plays one file.
+   * @returns Its duration, or 0 if it cannot be played; later files are still played.
+   */
   async #playFile(legId: string, file: string, others: () => readonly MediaLeg[]): Promise<number> {
     const { media } = this.#options;
     try {
@@ -823,14 +909,16 @@ export class RunningCall {
     }
   }
 
-  async #sayFarewell(legId: string, reason: string): Promise<void> {
+  async #playClosingAnnouncement(legId: string, reason: string): Promise<void> {
     const { prompts, signalling, clock } = this.#options;
     this.#music.delete(legId);
     try {
       for (const file of prompts.spoken(reason)) {
         if (this.#hasHungUp.signal.aborted) return;
         const lengthMs = await this.#playFile(legId, file, () => []);
-        await clock.sleep(Math.min(lengthMs, FAREWELL_MS_MAX), this.#hasHungUp.signal).catch(() => undefined);
+        await clock
+          .sleep(Math.min(lengthMs, CLOSING_ANNOUNCEMENT_MS_MAX), this.#hasHungUp.signal)
+          .catch(() => undefined);
       }
     } finally {
       signalling.end(legId);
@@ -843,33 +931,37 @@ export class RunningCall {
     await this.#inOrder(() => this.#options.media.unblock(legs));
   }
 
-  /** An offer to somebody else has taken the caller's media from who talked before (measured). */
-  async #restoreTalk(): Promise<void> {
+  /**
+   * Restores the bridge, because an offer to another party has disconnected the caller's media from its peer
+   * (measured).
+   */
+  async #restoreBridge(): Promise<void> {
     const { caller, other, wasSilenced } = this.#state;
     if (other === undefined) return;
     const { media, signalling } = this.#options;
     const [own, sdp] = [this.#mediaLeg(caller.legId), this.#agreed(caller)];
     const answer = await this.#inOrder(() => media.renew(own, sdp, this.#asJoined(other)));
-    if (wasSilenced && isTalk(this.#state)) await this.#unblock();
-    const told = signalling.toldTo(caller.legId);
-    if (told === undefined || isSameKey(caller.sdp, told, answer)) return;
-    const answered = await this.#tell(caller.legId, answer);
-    // Phones may answer with another key of their own, which the other party does not know.
-    if (!isSameKey(answered, caller.sdp, answered)) this.#loseMedia(caller.legId);
+    if (wasSilenced && isTwoWayAudio(this.#state)) await this.#unblock();
+    const lastSdp = signalling.lastSentSdp(caller.legId);
+    if (lastSdp === undefined || isSameKey(caller.sdp, lastSdp, answer)) return;
+    const answered = await this.#reinvite(caller.legId, answer);
+    // A phone may answer with a new key that the other party does not know.
+    if (!isSameKey(answered, caller.sdp, answered)) this.#requestMediaRebuild(caller.legId);
   }
 
-  /** The relay has forgotten the call: everybody who is in it gets new ports. */
+  /** Recreates a session that rtpengine has lost; all parties get new ports. */
   async #rebuild(): Promise<void> {
     const { media, house } = this.#options;
     const { callId, caller, mediaCallId: lost } = this.#state;
-    // By another name: the partner's relay may still have what was lost here, and keeps its ports when the call comes there.
+    // Use a new ID: the partner's rtpengine may still have the lost session and would keep its ports if the call moved
+    // there.
     const mediaCallId = house.newMediaCallId(callId);
     try {
       if (caller.isAnswered) await this.#moveAll(caller, mediaCallId);
-      // Whoever rings for him is offered it when he answers.
+      // A ringing leg is offered the new session when it answers.
       else this.apply({ kind: 'mediaRenewed', mediaCallId, legId: caller.legId, sdp: caller.sdp });
     } finally {
-      // Who has hung up meanwhile has closed the one that the call had then.
+      // A hang-up in the meantime has closed only the session that the call had at that moment.
       await media.close(this.#state.mediaCallId === mediaCallId ? lost : mediaCallId);
     }
   }
@@ -878,64 +970,77 @@ export class RunningCall {
     const { media } = this.#options;
     const own = { ...this.#mediaLeg(legId), mediaCallId };
     const offer = await this.#inOrder(() => media.offerAlone(own, profileOf(sdp)));
-    const answered = await this.#tellWaiting(legId, offer);
+    const answered = await this.#reinviteCaller(legId, offer);
     await this.#inOrder(() => media.answerAlone(own, answered));
     try {
       const { other } = this.#state;
-      if (other !== undefined) await this.#bringTo(own, answered, other);
+      if (other !== undefined) await this.#bridgeInNewSession(own, answered, other);
     } finally {
-      // Not before: whoever goes on with the call after a death would take it for whole.
+      // Record the new session only now; otherwise a process that adopts the call after a failure would assume that it
+      // is complete.
       this.apply({ kind: 'mediaRenewed', mediaCallId, legId, sdp: answered });
-      this.playAgain();
+      this.restorePlayback();
     }
   }
 
-  /** @param own of the caller, who has media there alone @param sdp what he answered */
-  async #bringTo(own: MediaLeg, sdp: string, other: Leg): Promise<void> {
+  /**
+   * Bridges the other party into the new session.
+   * @param own The caller's leg, so far alone in that session.
+   * @param sdp The caller's answer.
+   */
+  async #bridgeInNewSession(own: MediaLeg, sdp: string, other: Leg): Promise<void> {
     const { media } = this.#options;
     const joined = { ...own, legTag: other.legId };
     const agreed = this.#agreed({ legId: own.legTag, sdp });
     const offer = await this.#inOrder(() => media.offerFrom(own, agreed, other.legId, profileOf(other.sdp)));
-    const answered = await this.#tell(other.legId, offer);
+    const answered = await this.#reinvite(other.legId, offer);
     await this.#inOrder(() => media.joinTo(own, sdp, joined, answered, undefined));
   }
 
-  /** Of whom nothing is heard, and whose carrier takes no connection any more, he must not keep a place for ever. */
-  async #tellWaiting(legId: string, sdp: string): Promise<string> {
+  /**
+   * Sends the caller a re-INVITE, and ends a caller who is unreachable and sends no media so that the queue position is
+   * not held indefinitely.
+   */
+  async #reinviteCaller(legId: string, sdp: string): Promise<string> {
     try {
-      return await this.#tell(legId, sdp);
+      return await this.#reinvite(legId, sdp);
     } catch (error) {
-      // He has hung up, and nobody was told: he would have a place for ever, and the seat that takes him hears nobody.
+      // The caller hung up unnoticed. The entry would otherwise stay queued, and the agent who answered would hear
+      // silence.
       if (isOperatingError(error, 'SIGNALLING_GONE')) this.apply({ kind: 'legEnded', legId });
-      else if (isForNow(error) && this.#state.name === 'seeking') this.#options.house.partyLost(legId);
+      else if (isTransientFailure(error) && this.#state.name === 'seeking')
+        this.#options.house.partyLost(legId);
       throw error;
     }
   }
 
-  /** The party is told by which address of ours it reaches the call now; its media stays. Never rejects. */
-  tellPlace(legId: string): Promise<void> {
-    return this.#quietly(async () => {
-      await this.#tell(legId, undefined);
+  /**
+   * Sends a re-INVITE that gives the party the call's current service address; its media is unchanged. Never rejects.
+   */
+  refreshContact(legId: string): Promise<void> {
+    return this.#logOnError(async () => {
+      await this.#reinvite(legId, undefined);
     });
   }
 
   /**
-   * The party is told where its media is now, again and again while it cannot take it.
-   * @param sdp undefined: where it was @returns its answer
+   * Sends a re-INVITE with the party's new media, retrying on transient failures.
+   * @param sdp The offer; undefined repeats the previous one.
+   * @returns The party's answer.
    */
-  async #tell(legId: string, sdp: string | undefined, tries = TRIES): Promise<string> {
-    if (sdp !== undefined) this.#untold.add(legId);
+  async #reinvite(legId: string, sdp: string | undefined, tries = TRIES): Promise<string> {
+    if (sdp !== undefined) this.#reinvitePending.add(legId);
     for (let triesLeft = tries; ; triesLeft -= 1) {
       try {
         const answered = await this.#options.signalling.renegotiate(legId, sdp);
-        this.#untold.delete(legId);
+        this.#reinvitePending.delete(legId);
         const { mediaCallId } = this.#state;
         if (answered !== '') this.apply({ kind: 'mediaRenewed', mediaCallId, legId, sdp: answered });
         return answered;
       } catch (error) {
-        if (!isForNow(error) || triesLeft === 0) throw error;
-        await this.#options.clock.sleep(AGAIN_MS);
-        // In another call he would lose the media that he has there.
+        if (!isTransientFailure(error) || triesLeft === 0) throw error;
+        await this.#options.clock.sleep(RETRY_MS);
+        // If the leg has moved to another call, a retry would break its media there.
         if (!this.#isHere(legId)) throw error;
       }
     }
@@ -947,78 +1052,83 @@ export class RunningCall {
   }
 
   /**
-   * After a restart of relay or call control, or a takeover with a copy that was late (srtp-counter-sync.ts), whoever encrypts gets
-   * fresh keys (continuity rule 17): one party, or both when the relay has a key of its own with each. Only a new call at the relay has new
-   * ports, with which keys and counters begin anew (RFC 4568 7.1.4). Whoever is on hold or waits hears music as it is; the
-   * keys are due when two parties talk. A phone whose connection has died with the node is asked again until it has a new
-   * one. Never rejects.
-   * @param freshId of the call at the relay
+   * Renews the SRTP keys after a restart of rtpengine or call control, or after a takeover with a stale replica
+   * (copied-counters.ts; continuity rule 17). One party is rekeyed, or both if rtpengine has a separate key with each.
+   * This needs a new rtpengine session, because keys and counters restart only with new ports (RFC 4568 7.1.4). A held
+   * or queued call keeps its music and is rekeyed once two parties are talking. A phone whose connection was lost with
+   * the node is retried until it reconnects. Never rejects.
+   * @param rekeyId The ID of the new rtpengine session.
    */
-  rekey(freshId: string, triesLeft = TRIES): Promise<void> {
-    return this.#renew(() => this.#rekey(freshId, triesLeft));
+  rekey(rekeyId: string, triesLeft = TRIES): Promise<void> {
+    return this.#renew(() => this.#rekey(rekeyId, triesLeft));
   }
 
-  async #rekey(freshId: string, triesLeft: number): Promise<void> {
-    const { caller, other, mediaCallId, miscountedId } = this.#state;
-    if (mediaCallId === freshId) return;
-    // The call may go to the partner before it has them, to whom a count that goes on wrongly looks right.
-    if (miscountedId !== mediaCallId && encryptingIn(this.#state).length > 0)
+  async #rekey(rekeyId: string, triesLeft: number): Promise<void> {
+    const { caller, other, mediaCallId, rekeyDueMediaCallId } = this.#state;
+    if (mediaCallId === rekeyId) return;
+    // Record that a rekey is due: the call may move to the partner first, where wrong counters would look continuous.
+    if (rekeyDueMediaCallId !== mediaCallId && srtpLegTags(this.#state).length > 0)
       this.apply({ kind: 'countLost' });
-    if (other === undefined || !isTalk(this.#state)) {
-      this.#freshId = freshId;
+    if (other === undefined || !isTwoWayAudio(this.#state)) {
+      this.#pendingRekeyId = rekeyId;
       return;
     }
-    const renewKeys = this.#findKeys(freshId, caller, other);
+    const renewKeys = this.#planRekey(rekeyId, caller, other);
     if (renewKeys === undefined) return;
     try {
       await renewKeys();
     } catch (error) {
-      if (!(isForNow(error) || isRelayIll(error)) || triesLeft === 0) throw error;
+      if (!(isTransientFailure(error) || isRelayUnavailable(error)) || triesLeft === 0) throw error;
       const { clock, house } = this.#options;
-      // What a relay that hung has made of the order is not known.
-      const nextId = isRelayIll(error) ? house.newMediaCallId(this.#state.callId) : freshId;
-      clock.schedule(AGAIN_MS, () => void this.rekey(nextId, triesLeft - 1));
+      // Use a new ID, because it is unknown what a hung rtpengine did with the command.
+      const nextId = isRelayUnavailable(error) ? house.newMediaCallId(this.#state.callId) : rekeyId;
+      clock.schedule(RETRY_MS, () => void this.rekey(nextId, triesLeft - 1));
     } finally {
-      // Who has hung up meanwhile has closed the one that the call had then.
-      const unused = this.#state.mediaCallId === freshId ? mediaCallId : freshId;
+      // A hang-up in the meantime has closed only the session that the call had at that moment.
+      const unused = this.#state.mediaCallId === rekeyId ? mediaCallId : rekeyId;
       await this.#inOrder(() => this.#options.media.close(unused));
     }
   }
 
-  /** @returns what renews those that the relay has; undefined: it has none */
-  #findKeys(freshId: string, caller: Leg, other: Leg): (() => Promise<void>) | undefined {
+  /** Returns the operation that renews the keys that rtpengine holds; undefined if it holds none. */
+  #planRekey(rekeyId: string, caller: Leg, other: Leg): (() => Promise<void>) | undefined {
     if (isSrtp(caller) && isSrtp(other)) {
-      const told = this.#options.signalling.toldTo(caller.legId) ?? other.sdp;
-      // Between two who have each other's key the relay counts nothing, and nothing can be lost.
-      return isSealedThrough(told, other.sdp) ? undefined : () => this.#rekeyBoth(freshId, caller, other);
+      const lastSdp = this.#options.signalling.lastSentSdp(caller.legId) ?? other.sdp;
+      // If the parties use each other's keys, rtpengine keeps no counters, so none can be lost.
+      return isSrtpPassthrough(lastSdp, other.sdp)
+        ? undefined
+        : () => this.#rekeyBoth(rekeyId, caller, other);
     }
-    if (isSrtp(caller)) return () => this.#rekeyOne(freshId, caller, other);
-    return isSrtp(other) ? () => this.#rekeyOne(freshId, other, caller) : undefined;
+    if (isSrtp(caller)) return () => this.#rekeyOne(rekeyId, caller, other);
+    return isSrtp(other) ? () => this.#rekeyOne(rekeyId, other, caller) : undefined;
   }
 
-  async #rekeyOne(freshId: string, srtp: Leg, rtp: Leg): Promise<void> {
+  async #rekeyOne(rekeyId: string, srtp: Leg, rtp: Leg): Promise<void> {
     const { media, signalling } = this.#options;
-    const plain = { ...this.#freshLeg(rtp, freshId), isUntold: true };
-    const sealed = this.#freshLeg(srtp, freshId);
+    const plain = { ...this.#replacementLeg(rtp, rekeyId), isPortUnannounced: true };
+    const encrypted = this.#replacementLeg(srtp, rekeyId);
     const offer = await this.#inOrder(() => media.offerFrom(plain, rtp.sdp, srtp.legId, 'srtp'));
     const sdp = await signalling.renegotiate(srtp.legId, offer);
-    const answer = await this.#inOrder(() => media.joinTo(plain, rtp.sdp, sealed, sdp, undefined));
-    this.apply({ kind: 'mediaRenewed', mediaCallId: freshId, legId: srtp.legId, sdp });
-    await this.#tell(rtp.legId, answer);
+    const answer = await this.#inOrder(() => media.joinTo(plain, rtp.sdp, encrypted, sdp, undefined));
+    this.apply({ kind: 'mediaRenewed', mediaCallId: rekeyId, legId: srtp.legId, sdp });
+    await this.#reinvite(rtp.legId, answer);
   }
 
-  /** The caller first, as one who is alone: the other is offered what he answers. His own side stays as it is then (measured). */
-  async #rekeyBoth(freshId: string, caller: Leg, other: Leg): Promise<void> {
+  /**
+   * Rekeys the caller first, without a peer, and then offers the result to the other party. The caller's side then
+   * stays unchanged (measured).
+   */
+  async #rekeyBoth(rekeyId: string, caller: Leg, other: Leg): Promise<void> {
     const { media, signalling } = this.#options;
-    const own = this.#freshLeg(caller, freshId);
+    const own = this.#replacementLeg(caller, rekeyId);
     const first = await this.#inOrder(() => media.offerAlone(own, 'srtp'));
     const sdp = await signalling.renegotiate(caller.legId, first);
     await this.#inOrder(() => media.answerAlone(own, sdp));
-    this.apply({ kind: 'mediaRenewed', mediaCallId: freshId, legId: caller.legId, sdp });
+    this.apply({ kind: 'mediaRenewed', mediaCallId: rekeyId, legId: caller.legId, sdp });
     try {
-      await this.#bringTo(own, sdp, other);
+      await this.#bridgeInNewSession(own, sdp, other);
     } catch (error) {
-      // One of them is at the new call, the other at the old one: both get another.
+      // The parties are now in different sessions, so rebuild the media for both.
       this.apply({ kind: 'mediaLost' });
       throw error;
     }
@@ -1028,10 +1138,13 @@ export class RunningCall {
     return this.#renewals > 0;
   }
 
-  /** The relay knows a party that gets other media only when it has answered. @throws MEDIA_UNREACHABLE after a while */
+  /**
+   * Waits for a media renewal, because rtpengine knows a party's new media only once the party has answered.
+   * @throws MEDIA_UNREACHABLE on timeout.
+   */
   async #untilRenewed(): Promise<void> {
     if (!this.#isRenewing) return;
-    const isLate = this.#options.clock.sleep(RENEWED_MS_MAX).then(() => true);
+    const isLate = this.#options.clock.sleep(MEDIA_RENEWAL_TIMEOUT_MS).then(() => true);
     if ((await Promise.race([this.#renewal, isLate])) === true)
       throw mediaErrors.MEDIA_UNREACHABLE({ command: 'offer' });
   }
@@ -1039,7 +1152,7 @@ export class RunningCall {
   #renew(act: () => Promise<void>): Promise<void> {
     this.#renewals += 1;
     this.#renewal = this.#renewal
-      .then(() => this.#quietly(act))
+      .then(() => this.#logOnError(act))
       .then(() => {
         this.#renewals -= 1;
       });
@@ -1051,8 +1164,8 @@ export class RunningCall {
     const state = this.#state;
     this.#music.clear();
     let statistics: MediaStatistics | undefined;
-    await this.#quietly(async () => {
-      await this.#farewell;
+    await this.#logOnError(async () => {
+      await this.#closingAnnouncement;
       statistics = await this.#inOrder(() => media.close(state.mediaCallId));
     });
     this.#safely(() => {
@@ -1065,9 +1178,12 @@ export class RunningCall {
     return { mediaCallId, legTag: legId, home, isEmergency: isUrgent(this.#state) };
   }
 
-  /** Who talks and hears nothing goes before music: after a death a hundred orders wait for the relay (ADR 42). */
-  #freshLeg({ legId }: Leg, freshId: string): MediaLeg {
-    return { ...this.#mediaLeg(legId), mediaCallId: freshId, isReplacement: true };
+  /**
+   * A connected call without audio takes priority over music, because after a node failure a hundred commands are
+   * queued for rtpengine (ADR 42).
+   */
+  #replacementLeg({ legId }: Leg, rekeyId: string): MediaLeg {
+    return { ...this.#mediaLeg(legId), mediaCallId: rekeyId, isReplacement: true };
   }
 
   #otherLegs(legId: string): readonly MediaLeg[] {
@@ -1077,7 +1193,10 @@ export class RunningCall {
       .map((leg) => this.#mediaLeg(leg.legId));
   }
 
-  /** Who must not be heard while the leg hears something: who holds it hears nobody, either (RFC 3264 8.4). */
+  /**
+   * Returns the legs to block while this leg hears playback. During hold that includes the leg itself, because the
+   * holding party must hear nothing (RFC 3264 8.4).
+   */
   #silence(legId: string): readonly MediaLeg[] {
     const others = this.#otherLegs(legId);
     const { caller, other } = this.#state;
@@ -1086,7 +1205,7 @@ export class RunningCall {
     return [this.#mediaLeg(legId), ...others];
   }
 
-  /** The same when it is over; another party may have come meanwhile. */
+  /** Returns the legs to unblock after playback; the peer may have changed in the meantime. */
   #unsilence(legId: string): readonly MediaLeg[] {
     const others = this.#otherLegs(legId);
     return this.#silenced.delete(legId) ? [this.#mediaLeg(legId), ...others] : others;
@@ -1098,7 +1217,7 @@ export class RunningCall {
     return done;
   }
 
-  /** Nobody is left who could do anything about it; thrown it would end the process. */
+  /** Logs an error during cleanup. No caller could handle it, and throwing would crash the process. */
   #safely(act: () => void): void {
     try {
       act();
@@ -1107,7 +1226,7 @@ export class RunningCall {
     }
   }
 
-  async #quietly(act: () => Promise<void>): Promise<void> {
+  async #logOnError(act: () => Promise<void>): Promise<void> {
     try {
       await act();
     } catch (error) {

@@ -4,19 +4,22 @@ import type { CallState, CallStep, EndReason } from '../calls/model/call-types.j
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
 
-/** What others want to know of calls: live state, records, the panel. Nothing here is waited for. */
+/** Receives call events for live state, CDRs and the panel. No method is awaited. */
 export interface CallObserver {
   onState(state: CallState): void;
   onStep(state: CallState, step: CallStep): void;
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
-  /** The call goes on elsewhere. */
-  onLetGo(callId: string): void;
-  /** @returns id of what is noted */
+  /** The call has been handed off and continues on the partner. */
+  onHandedOff(callId: string): void;
+  /**
+   * Records a trigger.
+   * @returns The ID of the trigger record.
+   */
   onTrigger(callId: string, input: NotedTrigger, decision: TriggerDecision, outcome: string): string;
   onUndone(triggerId: string): void;
   onDisposition(callId: string, code: string | undefined): void;
-  onCallback(record: CallbackNote): void;
+  onCallback(record: CallbackUpdate): void;
 }
 
-/** Without a generation: that of now. */
-export type CallbackNote = Omit<CallbackRecord, 'generation'> & Partial<Pick<CallbackRecord, 'generation'>>;
+/** A callback record whose generation defaults to the current one. */
+export type CallbackUpdate = Omit<CallbackRecord, 'generation'> & Partial<Pick<CallbackRecord, 'generation'>>;

@@ -1,61 +1,61 @@
 /**
- * What is written of calls: watches them and tells the records. One record for each call, opened when its first INVITE
- * is routed, closed when it closes; what changed since is told once.
+ * Observes calls and writes their CDRs. Each call has one CDR, opened when its first INVITE is routed and closed with
+ * the call. Each change in between is written once.
  */
-import type { CallFacts, CallRecordPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallFacts, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
 import type { CallState, CallStep, EndReason, Party } from '../calls/model/call-types.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
-import type { CallbackNote, CallObserver } from './call-observer.js';
+import type { CallbackUpdate, CallObserver } from './call-observer.js';
 
-export interface CallRecordsOptions {
-  readonly records: CallRecordPort;
-  /** Of the service address whose calls these are; higher after each takeover. */
+export interface CdrWriterOptions {
+  readonly records: CdrPort;
+  /** The generation of the service address that owns these calls. It increases with each takeover. */
   readonly generation: () => number;
-  readonly callTakerOf: (seatId: string) => string | undefined;
+  readonly agentOf: (seatId: string) => string | undefined;
   readonly nextId: () => string;
 }
 
-type Known = Omit<CallFacts, 'recording'> & Pick<OpenedCall, 'openedWallMs'>;
+type CdrFields = Omit<CallFacts, 'recording'> & Pick<OpenedCall, 'openedWallMs'>;
 
 function nameOf(party: Party): string {
   return party.kind === 'trunk' ? party.number : party.seatId;
 }
 
-export class CallRecords implements CallObserver {
-  readonly #options: CallRecordsOptions;
-  /** What the record of each open call says, by call id. */
-  readonly #known = new Map<string, Known>();
+export class CdrWriter implements CallObserver {
+  readonly #options: CdrWriterOptions;
+  /** The current CDR fields of each open call, keyed by call ID. */
+  readonly #known = new Map<string, CdrFields>();
 
-  constructor(options: CallRecordsOptions) {
+  constructor(options: CdrWriterOptions) {
     this.#options = options;
   }
 
   onState(state: CallState): void {
     const { callId, name } = state;
     const before = this.#known.get(callId);
-    const facts = this.#factsOf(state, before);
+    const fields = this.#fieldsOf(state, before);
     const { records } = this.#options;
-    // A call that is over is not opened again by what still comes.
+    // A late update must not reopen the CDR of an ended call.
     if (before === undefined && name === 'ended') return;
-    // When the clock is set all times of a call move, or nobody knows how long he has waited and talked.
-    if (before?.openedWallMs !== facts.openedWallMs) {
-      this.#known.set(callId, facts);
-      this.#open(state, facts);
+    // A clock step shifts all times of a call. Rewrite them together so that waiting and talk durations stay correct.
+    if (before?.openedWallMs !== fields.openedWallMs) {
+      this.#known.set(callId, fields);
+      this.#open(state, fields);
       return;
     }
-    const keys = Object.keys(facts) as (keyof Known)[];
-    const changed = keys.filter((key) => facts[key] !== before[key]);
+    const keys = Object.keys(fields) as (keyof CdrFields)[];
+    const changed = keys.filter((key) => fields[key] !== before[key]);
     if (changed.length === 0) return;
-    this.#known.set(callId, facts);
-    records.change(callId, Object.fromEntries(changed.map((key) => [key, facts[key]])));
+    this.#known.set(callId, fields);
+    records.change(callId, Object.fromEntries(changed.map((key) => [key, fields[key]])));
   }
 
   onStep({ callId }: CallState, step: CallStep): void {
-    const { records, callTakerOf } = this.#options;
+    const { records, agentOf } = this.#options;
     const { kind, detail } = step;
-    const callTaker = kind === 'answered' ? callTakerOf(detail['seat'] ?? '') : undefined;
-    records.step(callId, callTaker === undefined ? step : { kind, detail: { ...detail, callTaker } });
+    const agent = kind === 'answered' ? agentOf(detail['seat'] ?? '') : undefined;
+    records.step(callId, agent === undefined ? step : { kind, detail: { ...detail, agent } });
   }
 
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void {
@@ -65,20 +65,23 @@ export class CallRecords implements CallObserver {
     this.#options.records.close(callId, { reason, ...(mos === undefined ? {} : { mos }) });
   }
 
-  #open(state: CallState, facts: Partial<Known>): void {
+  #open(state: CallState, fields: Partial<CdrFields>): void {
     const { callId, direction, caller, dialled, openedWallMs } = state;
     const { records, generation } = this.#options;
     const opened = { callId, direction, dialled, openedWallMs, caller: nameOf(caller.party) };
-    records.open({ ...opened, generation: generation(), ...facts });
+    records.open({ ...opened, generation: generation(), ...fields });
   }
 
-  /** It was over when its process died, which has not written that down. What is not known any more stays as it was. */
+  /**
+   * Opens the CDR of a call that ended just before its process crashed. Fields that are no longer known keep their
+   * stored values.
+   */
   #openLate(state: CallState): void {
-    const facts = Object.entries(this.#factsOf({ ...state, name: 'talking' }, undefined));
-    this.#open(state, Object.fromEntries(facts.filter(([, value]) => Boolean(value))));
+    const fields = Object.entries(this.#fieldsOf({ ...state, name: 'talking' }, undefined));
+    this.#open(state, Object.fromEntries(fields.filter(([, value]) => Boolean(value))));
   }
 
-  onLetGo(callId: string): void {
+  onHandedOff(callId: string): void {
     this.#known.delete(callId);
     this.#options.records.leave(callId);
   }
@@ -106,22 +109,22 @@ export class CallRecords implements CallObserver {
     if (code !== undefined) this.#options.records.disposition(callId, code);
   }
 
-  onCallback(record: CallbackNote): void {
+  onCallback(record: CallbackUpdate): void {
     this.#options.records.callback({ generation: this.#options.generation(), ...record });
   }
 
-  /** The seat that talked last stays in the record after the end. */
-  #factsOf(
+  /** Derives the CDR fields from the call state. The last connected seat stays in the CDR after the call ends. */
+  #fieldsOf(
     { name, place, isEmergency, departmentId, openedWallMs, answeredWallMs, other, caller }: CallState,
-    before: Known | undefined,
-  ): Known {
+    before: CdrFields | undefined,
+  ): CdrFields {
     const seat = [other, caller].find((leg) => leg?.party.kind === 'seat')?.party;
     const seatId = seat?.kind === 'seat' ? seat.seatId : (before?.seat ?? null);
-    const known = before?.seat === seatId ? before.callTaker : null;
+    const known = before?.seat === seatId ? before.agent : null;
     return {
       department: departmentId ?? null,
       priority: place?.priority ?? before?.priority ?? 0,
-      // Who gives up has no place any more, and was an emergency all the same.
+      // An abandoned call has no queue entry any more but must stay marked as an emergency.
       isEmergency:
         place === undefined && name !== 'talking'
           ? (before?.isEmergency ?? false)
@@ -129,7 +132,7 @@ export class CallRecords implements CallObserver {
       openedWallMs,
       answeredWallMs: answeredWallMs ?? null,
       seat: seatId,
-      callTaker: seatId === null ? null : (this.#options.callTakerOf(seatId) ?? known),
+      agent: seatId === null ? null : (this.#options.agentOf(seatId) ?? known),
     };
   }
 }

@@ -1,104 +1,108 @@
 /**
- * A document that people change while the site runs, as this node goes by it. Each node follows the store by its own copy
- * of it and keeps what it has accepted in a signed file, from which it starts when no store is there (continuity rule 21).
- * A version that does not fit what this node has is refused here, and the one before stays.
+ * Tracks the active version of a configuration document that administrators can change at run time. Each node polls its
+ * local replica of the store and saves the accepted version in a signed file, from which it starts when the store is
+ * unavailable (continuity rule 21). A version that is incompatible with the node's other configuration is rejected, and
+ * the previous version stays active.
  */
 import { createHash } from 'node:crypto';
 import type { Clock } from '../../../cluster/base/clock.js';
-import { LastingTrouble } from '../../../cluster/base/persistent-error-log.js';
+import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type {
-  ConfigurationDocumentsPort,
-  StoredDocument,
-} from '../../../cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
 import type { SignedFile } from '../../../cluster/store/config/signed-file.js';
-import type { DocumentKind } from '../../../firmware-config/validate/problems.js';
-import { sealDocument } from '../../../firmware-config/load/sealed-config.js';
+import type { ConfigKind } from '../../../firmware-config/validate/problems.js';
+import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
 
-export interface AcceptedDocumentOptions<T extends object> {
-  readonly kind: DocumentKind;
-  /** That this node was set up with: the first version, when the store has none. */
+export interface ActiveConfigOptions<T extends object> {
+  readonly kind: ConfigKind;
+  /** The document from the node's initial setup. It becomes the first version if the store has none. */
   readonly given: T;
   readonly file: Pick<SignedFile, 'read' | 'write'>;
-  readonly documents: Pick<ConfigurationDocumentsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
-  /** @throws CONFIG_INVALID for one that is wrong, or does not fit what this node has besides */
+  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
+  /**
+   * Parses and validates a version.
+   * @throws CONFIG_INVALID if it is invalid or incompatible with the node's other configuration.
+   */
   readonly read: (json: string) => Promise<T>;
-  /** One does not fit by itself: do the newest of all documents fit each other? Then they count already. Never rejects. */
+  /**
+   * Called when a version fails validation on its own. Checks whether the newest versions of all documents are
+   * compatible with each other and, if so, activates them and resolves to true. Never rejects.
+   */
   readonly acceptTogether: () => Promise<boolean>;
-  /** This node goes by it from now on. */
+  /** Called when a document becomes active on this node. */
   readonly onAccepted: (document: T) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** As it stands in the file. */
+/** An accepted version, as stored in the signed file. */
 export interface Accepted {
   readonly version: number;
   readonly json: string;
   readonly acceptedWallMs: number;
 }
 
-export interface DocumentStatus<T> {
-  /** 0: as this node was set up; no version of the store was seen yet. */
+export interface ConfigStatus<T> {
+  /** 0 means that the initial setup is in use because no version from the store has been accepted yet. */
   readonly version: number;
   readonly sha256: string;
   readonly acceptedWallMs: number;
   readonly document: T;
-  /** A version that is active in the store and does not fit here. */
+  /** A version that is active in the store but failed validation on this node. */
   readonly refused: { readonly version: number; readonly problem: string } | null;
-  /** Whether the store was there when it was last asked. */
+  /** Whether the last poll of the store succeeded. */
   readonly isFollowing: boolean;
 }
 
-const FOLLOW_EVERY_MS = 1000;
-const REACH_MS_MAX = 1500;
-const REACH_AGAIN_MS = 50;
+const POLL_INTERVAL_MS = 1000;
+const VERSION_WAIT_TIMEOUT_MS = 1500;
+const VERSION_WAIT_RETRY_MS = 50;
 
-export class AcceptedDocument<T extends object> {
-  readonly #options: AcceptedDocumentOptions<T>;
+export class ActiveConfig<T extends object> {
+  readonly #options: ActiveConfigOptions<T>;
   #accepted: Accepted;
   #document: T;
   #refused: { readonly version: Accepted; readonly problem: string } | null = null;
   #isFollowing = false;
-  readonly #trouble: LastingTrouble;
+  readonly #errorLog: PersistentErrorLog;
   #isStopped = false;
-  /** One look at the store at a time. */
-  #looking: Promise<void> = Promise.resolve();
+  /** Serialises polls of the store. */
+  #polling: Promise<void> = Promise.resolve();
 
-  constructor(options: AcceptedDocumentOptions<T>) {
+  constructor(options: ActiveConfigOptions<T>) {
     this.#options = options;
     const { kind, given, clock } = options;
-    this.#trouble = new LastingTrouble(clock);
+    this.#errorLog = new PersistentErrorLog(clock);
     this.#document = given;
-    this.#accepted = { version: 0, json: sealDocument(kind, given), acceptedWallMs: clock.wallMs() };
+    this.#accepted = { version: 0, json: sealConfig(kind, given), acceptedWallMs: clock.wallMs() };
   }
 
   get document(): T {
     return this.#document;
   }
 
-  /** The one that this node goes by, or the one that it has refused since. */
+  /** The active version, or the version that this node has rejected since. */
   get newest(): Accepted {
     return this.#refused?.version ?? this.#accepted;
   }
 
   /**
-   * What was accepted last. Without a file, or with one that cannot be believed, what the node was set up with; and for now
-   * also when it does not fit by itself.
+   * Loads the last accepted version. Falls back to the initial setup if the file is missing or cannot be verified, and
+   * temporarily also if the version fails validation on its own.
    */
   async open(): Promise<T> {
     const { kind, file, read, log } = this.#options;
-    let kept: Accepted | undefined;
+    let saved: Accepted | undefined;
     try {
-      kept = (await file.read()) as Accepted | undefined;
-      if (kept !== undefined) {
-        this.#document = await read(kept.json);
-        this.#accepted = kept;
+      saved = (await file.read()) as Accepted | undefined;
+      if (saved !== undefined) {
+        this.#document = await read(saved.json);
+        this.#accepted = saved;
       }
     } catch (error) {
-      if (kept === undefined)
+      if (saved === undefined)
         log.error({ err: error, kind }, 'what was accepted last cannot be read: the node goes by its set-up');
-      else this.#refuse(kept, error);
+      else this.#reject(saved, error);
     }
     return this.#document;
   }
@@ -111,7 +115,7 @@ export class AcceptedDocument<T extends object> {
     this.#isStopped = true;
   }
 
-  status(): DocumentStatus<T> {
+  status(): ConfigStatus<T> {
     const { version, json, acceptedWallMs } = this.#accepted;
     const sha256 = createHash('sha256').update(json).digest('hex');
     return {
@@ -127,78 +131,78 @@ export class AcceptedDocument<T extends object> {
     };
   }
 
-  /** What this node has besides has changed: what did not fit may fit now. */
+  /** Clears the rejection because other configuration has changed and the version may now be valid. */
   reconsider(): void {
     this.#refused = null;
   }
 
-  /** At the store, whether another version is active. Never rejects. */
-  look(): Promise<void> {
-    this.#looking = this.#looking.then(() => this.#look());
-    return this.#looking;
+  /** Checks the store for a different active version. Never rejects. */
+  poll(): Promise<void> {
+    this.#polling = this.#polling.then(() => this.#poll());
+    return this.#polling;
   }
 
-  /** Somebody has just activated it, and wants to see it: this node's copy of the store is a moment behind. */
-  async reach(version: number): Promise<void> {
+  /** Waits briefly for a version that was just activated, because the local replica of the store may lag behind. */
+  async waitForVersion(version: number): Promise<void> {
     const { clock } = this.#options;
-    const untilMs = clock.monotonicMs() + REACH_MS_MAX;
+    const untilMs = clock.monotonicMs() + VERSION_WAIT_TIMEOUT_MS;
     for (;;) {
-      await this.look();
-      const isThere = [this.#accepted.version, this.#refused?.version.version].includes(version);
-      if (isThere || !this.#isFollowing || clock.monotonicMs() >= untilMs) return;
-      await clock.sleep(REACH_AGAIN_MS);
+      await this.poll();
+      const hasVersion = [this.#accepted.version, this.#refused?.version.version].includes(version);
+      if (hasVersion || !this.#isFollowing || clock.monotonicMs() >= untilMs) return;
+      await clock.sleep(VERSION_WAIT_RETRY_MS);
     }
   }
 
   async #follow(): Promise<void> {
     const { clock } = this.#options;
     while (!this.#isStopped) {
-      await this.look();
-      // In step with the other documents, so that one question to the store serves all.
-      await clock.sleep(FOLLOW_EVERY_MS - (clock.monotonicMs() % FOLLOW_EVERY_MS));
+      await this.poll();
+      // Poll in step with the other documents so that one store query serves them all.
+      await clock.sleep(POLL_INTERVAL_MS - (clock.monotonicMs() % POLL_INTERVAL_MS));
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { kind, documents, given, log } = this.#options;
     try {
       let active = await documents.findActive(kind);
       if (active === undefined) {
-        await documents.addFirst(kind, sealDocument(kind, given), 'setup');
+        await documents.addFirst(kind, sealConfig(kind, given), 'setup');
         active = await documents.findActive(kind);
       }
       if (active !== undefined && !this.#isKnown(active)) active = await this.#confirm(active);
       this.#isFollowing = true;
-      this.#trouble.end();
-      // This node's copy of the store may be a moment behind.
+      this.#errorLog.end();
+      // The local replica of the store may lag behind.
       if (active === undefined) return;
       if (this.#isAccepted(active)) this.#refused = null;
       else await this.#accept(active.version, active.json);
     } catch (error) {
-      if (this.#trouble.isDue())
+      if (this.#errorLog.isDue())
         log.warn({ err: error, kind }, 'the store does not say which version is active');
       this.#isFollowing = false;
     }
   }
 
-  #isAccepted({ version, json }: StoredDocument): boolean {
+  #isAccepted({ version, json }: StoredConfig): boolean {
     return version === this.#accepted.version && json === this.#accepted.json;
   }
 
-  #isKnown(active: StoredDocument): boolean {
+  #isKnown(active: StoredConfig): boolean {
     return this.#isAccepted(active) || this.#refused?.version.version === active.version;
   }
 
   /**
-   * What this node's copy of the store says may be older than what was accepted.
-   * @throws what the store throws, and then nothing changes
+   * Confirms the active version with the leader, because the local replica may be older than the accepted version.
+   * @throws Any error from the store; the active version is then unchanged.
    */
-  async #confirm(active: StoredDocument): Promise<StoredDocument | undefined> {
+  async #confirm(active: StoredConfig): Promise<StoredConfig | undefined> {
     const { kind, documents } = this.#options;
     try {
       return await documents.findActiveAtLeader(kind);
     } catch (error) {
-      // However old, it is better than the set-up.
+      // Even a stale version is better than the initial setup.
       if (this.#accepted.version === 0) return active;
       throw error;
     }
@@ -212,7 +216,7 @@ export class AcceptedDocument<T extends object> {
     try {
       document = await read(json);
     } catch (error) {
-      this.#refuse(wanted, error);
+      this.#reject(wanted, error);
       if (await acceptTogether()) return;
       log.error({ err: error, kind, version }, 'a version does not fit this node: the one before stays');
       return;
@@ -220,11 +224,11 @@ export class AcceptedDocument<T extends object> {
     await this.take(wanted, document);
   }
 
-  #refuse(version: Accepted, error: unknown): void {
+  #reject(version: Accepted, error: unknown): void {
     this.#refused = { version, problem: error instanceof Error ? error.message : String(error) };
   }
 
-  /** It was checked, and counts before this returns. Never rejects. */
+  /** Activates a validated version synchronously, then saves it to the file. Never rejects. */
   async take(wanted: Accepted, document: T): Promise<void> {
     const { kind, onAccepted, file, log } = this.#options;
     const { version, json } = wanted;

@@ -1,46 +1,53 @@
 /**
- * Routing, people and settings of a node as a set. Each is followed by itself, and a version that does not fit the others is
- * refused. After some changes none of them fits the versions that a node was set up with, or came back with: then the
- * newest of all are taken together, or none.
+ * Treats a node's routing, staff and settings documents as a set. Each is polled separately, and a version that is
+ * incompatible with the others is rejected. After several changes, none may be compatible with the versions that a node
+ * was set up or restarted with; the newest versions of all three are then accepted together or not at all.
  */
-import type { ChangedDocuments } from '../../../firmware-config/validate/check-together.js';
+import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
 import type { People } from '../../../firmware-config/derive/staff.js';
-import { deepFreeze, type DocumentKind } from '../../../firmware-config/validate/problems.js';
+import { deepFreeze, type ConfigKind } from '../../../firmware-config/validate/problems.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import type { Settings } from '../../../firmware-config/schema/settings.js';
 import { openSealed } from '../../../firmware-config/load/sealed-config.js';
-import type { AcceptedDocument } from './active-config.js';
+import type { ActiveConfig } from './active-config.js';
 
 export interface Followed {
-  readonly routing: AcceptedDocument<Routing>;
-  readonly people: AcceptedDocument<People>;
-  readonly settings: AcceptedDocument<Settings>;
+  readonly routing: ActiveConfig<Routing>;
+  readonly people: ActiveConfig<People>;
+  readonly settings: ActiveConfig<Settings>;
 }
 
-export interface DocumentSetOptions {
+export interface ConfigSetOptions {
   readonly followed: () => Followed;
-  /** @returns texts of the sealed documents @throws CONFIG_INVALID */
-  readonly check: (documents: ChangedDocuments) => Promise<ChangedDocuments<string>>;
-  /** All count from now on. */
+  /**
+   * Validates the documents together.
+   * @returns The text of each sealed document.
+   * @throws CONFIG_INVALID if they are invalid.
+   */
+  readonly check: (documents: ChangedConfigs) => Promise<ChangedConfigs<string>>;
+  /** Called once all three documents are active. */
   readonly onAccepted: () => void;
 }
 
-const open = (kind: DocumentKind, json: string): unknown => openSealed(kind, JSON.parse(json)).document;
+const open = (kind: ConfigKind, json: string): unknown => openSealed(kind, JSON.parse(json)).document;
 
-export class DocumentSet {
-  readonly #options: DocumentSetOptions;
-  #isTaking = false;
+export class ConfigSet {
+  readonly #options: ConfigSetOptions;
+  #isActivating = false;
 
-  constructor(options: DocumentSetOptions) {
+  constructor(options: ConfigSetOptions) {
     this.#options = options;
   }
 
-  /** Some count already, and the others are about to. */
-  get isTaking(): boolean {
-    return this.#isTaking;
+  /** True while some documents of the set are active and the others are about to be. */
+  get isActivating(): boolean {
+    return this.#isActivating;
   }
 
-  /** @returns whether the newest of all fit each other, and count now. Never rejects. */
+  /**
+   * Activates the newest versions of all documents if they are compatible. Never rejects.
+   * @returns Whether they were activated.
+   */
   async accept(): Promise<boolean> {
     const { followed, check, onAccepted } = this.#options;
     const { routing, people, settings } = followed();
@@ -56,18 +63,18 @@ export class DocumentSet {
         wanted.people === people.newest &&
         wanted.settings === settings.newest;
       if (!isStillWanted) return false;
-      this.#isTaking = true;
+      this.#isActivating = true;
       const written = [
         routing.take(wanted.routing, deepFreeze(open('routing', texts.routing) as Routing)),
         people.take(wanted.people, deepFreeze(open('people', texts.people) as People)),
         settings.take(wanted.settings, deepFreeze(open('settings', texts.settings) as Settings)),
       ];
-      this.#isTaking = false;
+      this.#isActivating = false;
       onAccepted();
       await Promise.all(written);
       return true;
     } catch {
-      // Whoever has asked says what is wrong with his own.
+      // The document that triggered this check reports its own error.
       return false;
     }
   }

@@ -1,50 +1,50 @@
-/** Ties the books of what people change while the site runs to the store, the disk of this node, and the checks. */
+/** Connects the run-time configuration documents to the store, the local disk and the validators. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { ConfigurationDocumentsPort } from '../../../cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import { SignedFile } from '../../../cluster/store/config/signed-file.js';
-import type { CheckQuestion } from '../../../firmware-config/validate/check-change.js';
+import type { ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
 import { checkTelephony } from '../../../firmware-config/validate/check-telephony.js';
-import type { ChangedDocuments } from '../../../firmware-config/validate/check-together.js';
-import { invalidDocument, type DocumentKind } from '../../../firmware-config/validate/problems.js';
+import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
+import { invalidConfig, type ConfigKind } from '../../../firmware-config/validate/problems.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import type { Settings } from '../../../firmware-config/schema/settings.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
-import { settingsOf, withoutLostQueues, withSettings } from '../../../firmware-config/derive/settings.js';
+import { settingsOf, withoutOrphanedQueues, withSettings } from '../../../firmware-config/derive/settings.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import { DocumentSet } from './config-set.js';
-import { PeopleBook } from './staff-config.js';
-import { RoutingBook, type RoutingBookOptions } from './routing-config.js';
-import { VersionedBook } from './versioned-config.js';
+import { ConfigSet } from './config-set.js';
+import { StaffConfig } from './staff-config.js';
+import { VersionedRouting, type VersionedRoutingOptions } from './routing-config.js';
+import { VersionedConfig } from './versioned-config.js';
 
-export interface OpenBooksOptions {
+export interface OpenConfigOptions {
   readonly given: { readonly routing: Routing; readonly telephony: Telephony };
   readonly site: Site;
-  /** Of this node, on the disk. */
+  /** This node's data directory for accepted versions. */
   readonly folder: string;
-  readonly documents: ConfigurationDocumentsPort;
-  readonly past: RoutingBookOptions['past'];
-  /** checkQuestion, where it holds up no call. */
-  readonly check: (question: CheckQuestion) => Promise<string>;
-  /** Rules, people or settings have changed; all as they are now. */
+  readonly documents: ConfigVersionsPort;
+  readonly past: VersionedRoutingOptions['past'];
+  /** Runs `checkConfigChange` without blocking call handling. */
+  readonly check: (question: ChangeToCheck) => Promise<string>;
+  /** Called with the complete current configuration when routing, staff or settings change. */
   readonly onChange: (routing: Routing, telephony: Telephony) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-export interface Books {
-  readonly routing: RoutingBook;
-  readonly people: PeopleBook;
-  readonly settings: VersionedBook<Settings>;
-  /** With people and settings: whatever is read of it is as it counts in that moment. */
+export interface RuntimeConfig {
+  readonly routing: VersionedRouting;
+  readonly people: StaffConfig;
+  readonly settings: VersionedConfig<Settings>;
+  /** A live view of the telephony configuration with the current staff and settings applied. */
   readonly telephony: Telephony;
-  /** Follows the store. */
+  /** Starts polling the store. */
   start(): void;
   stop(): void;
 }
 
-/** Whoever keeps it need not be told of changes. */
-function livingTelephony(now: () => Telephony): Telephony {
+/** Returns a view whose fields always read the current configuration, so that holders need no change notification. */
+function liveTelephonyView(now: () => Telephony): Telephony {
   const names = [...Object.keys(now()), 'hospital'] as readonly (keyof Telephony)[];
   const fields = names.map((name) => [name, { enumerable: true, get: () => now()[name] }] as const);
   return Object.defineProperties({}, Object.fromEntries(fields)) as Telephony;
@@ -52,36 +52,39 @@ function livingTelephony(now: () => Telephony): Telephony {
 
 type Files = Readonly<Record<'people' | 'settings' | 'routing', SignedFile>>;
 
-/** @throws the system's error when the disk is ill */
-export async function openBooks(options: OpenBooksOptions): Promise<Books> {
-  const fileOf = (kind: DocumentKind): Promise<SignedFile> =>
+/**
+ * Loads the accepted configuration from disk.
+ * @throws The system error if the disk fails.
+ */
+export async function openConfig(options: OpenConfigOptions): Promise<RuntimeConfig> {
+  const fileOf = (kind: ConfigKind): Promise<SignedFile> =>
     SignedFile.open(`${options.folder}/accepted-${kind}.json`, `${options.folder}/accepted-key.pem`);
-  // One after the other: the first one makes the key.
+  // Open the files sequentially, because the first one creates the signing key.
   const files = {
     people: await fileOf('people'),
     settings: await fileOf('settings'),
     routing: await fileOf('routing'),
   };
-  const books = new HouseBooks(options, files);
-  await books.open();
-  return books;
+  const configs = new StoredRuntimeConfig(options, files);
+  await configs.open();
+  return configs;
 }
 
-class HouseBooks implements Books {
-  readonly people: PeopleBook;
-  readonly settings: VersionedBook<Settings>;
-  readonly routing: RoutingBook;
+class StoredRuntimeConfig implements RuntimeConfig {
+  readonly people: StaffConfig;
+  readonly settings: VersionedConfig<Settings>;
+  readonly routing: VersionedRouting;
   readonly telephony: Telephony;
-  readonly #options: OpenBooksOptions;
-  readonly #set: DocumentSet;
+  readonly #options: OpenConfigOptions;
+  readonly #set: ConfigSet;
   #isOpen = false;
   #current: Telephony;
 
-  constructor(options: OpenBooksOptions, files: Files) {
+  constructor(options: OpenConfigOptions, files: Files) {
     this.#options = options;
     const { given, past, documents, clock, log } = options;
     this.#current = given.telephony;
-    this.telephony = livingTelephony(() => this.#current);
+    this.telephony = liveTelephonyView(() => this.#current);
     this.#set = this.#makeSet();
     const acceptTogether = (): Promise<boolean> =>
       this.#isOpen ? this.#set.accept() : Promise.resolve(false);
@@ -89,21 +92,21 @@ class HouseBooks implements Books {
       this.#onAccepted();
     };
     const shared = { documents, acceptTogether, clock };
-    this.people = new PeopleBook({
+    this.people = new StaffConfig({
       ...shared,
       log,
       given: given.telephony,
       file: files.people,
-      onPeople: onAccepted,
+      onStaff: onAccepted,
       check: (document) => {
-        const telephony = this.#served(given.telephony);
+        const telephony = this.#withSettings(given.telephony);
         return this.#check({ kind: 'people', document, telephony, routing: this.#rules, site: options.site });
       },
-      checkFit: (telephony) => {
-        this.#checkFit('people', this.#served(telephony), this.#rules);
+      checkCompatible: (telephony) => {
+        this.#checkCompatible('people', this.#withSettings(telephony), this.#rules);
       },
     });
-    this.settings = new VersionedBook({
+    this.settings = new VersionedConfig({
       ...shared,
       kind: 'settings',
       given: settingsOf(given.telephony),
@@ -120,11 +123,11 @@ class HouseBooks implements Books {
           site: options.site,
         });
       },
-      checkFit: (document) => {
-        this.#checkFit('settings', withSettings(this.people.telephony, document), this.#rules);
+      checkCompatible: (document) => {
+        this.#checkCompatible('settings', withSettings(this.people.telephony, document), this.#rules);
       },
     });
-    this.routing = new RoutingBook({
+    this.routing = new VersionedRouting({
       ...shared,
       given: given.routing,
       past,
@@ -132,16 +135,16 @@ class HouseBooks implements Books {
       onRouting: onAccepted,
       log: log.child({ part: 'routing' }),
       check: (document) =>
-        this.#check({ kind: 'routing', document, telephony: this.#now(), site: options.site }),
-      checkFit: (document) => {
-        this.#checkFit('routing', this.#now(), document);
+        this.#check({ kind: 'routing', document, telephony: this.#currentTelephony(), site: options.site }),
+      checkCompatible: (document) => {
+        this.#checkCompatible('routing', this.#currentTelephony(), document);
       },
     });
   }
 
-  #makeSet(): DocumentSet {
+  #makeSet(): ConfigSet {
     const { given, site, check } = this.#options;
-    return new DocumentSet({
+    return new ConfigSet({
       followed: () => ({
         routing: this.routing.accepted,
         people: this.people.accepted,
@@ -150,7 +153,7 @@ class HouseBooks implements Books {
       check: async (documents) => {
         const { telephony } = given;
         const texts = await check({ kind: 'together', documents, telephony, site });
-        return JSON.parse(texts) as ChangedDocuments<string>;
+        return JSON.parse(texts) as ChangedConfigs<string>;
       },
       onAccepted: () => {
         this.#onAccepted();
@@ -158,7 +161,7 @@ class HouseBooks implements Books {
     });
   }
 
-  get #books(): readonly [PeopleBook, VersionedBook<Settings>, RoutingBook] {
+  get #configs(): readonly [StaffConfig, VersionedConfig<Settings>, VersionedRouting] {
     return [this.people, this.settings, this.routing];
   }
 
@@ -166,59 +169,63 @@ class HouseBooks implements Books {
     return this.routing.status().document;
   }
 
-  /** Of one with other people. */
-  #served(telephony: Telephony): Telephony {
-    return withoutLostQueues(withSettings(telephony, this.settings.status().document), this.#rules);
+  /** Applies the current settings and routing to a telephony configuration, which may have different staff. */
+  #withSettings(telephony: Telephony): Telephony {
+    return withoutOrphanedQueues(withSettings(telephony, this.settings.status().document), this.#rules);
   }
 
-  #now(): Telephony {
-    return this.#served(this.people.telephony);
+  #currentTelephony(): Telephony {
+    return this.#withSettings(this.people.telephony);
   }
 
   async open(): Promise<void> {
-    const books = this.#books;
-    for (const book of books) await book.open();
-    const isWhole =
-      books.every(({ accepted }) => accepted.status().refused === null) || (await this.#set.accept());
+    const configs = this.#configs;
+    for (const config of configs) await config.open();
+    const isConsistent =
+      configs.every(({ accepted }) => accepted.status().refused === null) || (await this.#set.accept());
     this.#isOpen = true;
-    if (!isWhole) {
+    if (!isConsistent) {
       const problem = 'what was accepted last does not fit together: the node goes by what fits by itself';
       this.#options.log.error(problem);
-      for (const book of books) await book.open();
-      // And the store is asked again.
-      for (const book of books) book.reconsider();
+      for (const config of configs) await config.open();
+      // Clear the rejections so that the store's versions are tried again.
+      for (const config of configs) config.reconsider();
     }
-    this.#current = this.#now();
+    this.#current = this.#currentTelephony();
   }
 
   start(): void {
-    for (const book of this.#books) book.start();
+    for (const config of this.#configs) config.start();
   }
 
   stop(): void {
-    for (const book of this.#books) book.stop();
+    for (const config of this.#configs) config.stop();
   }
 
-  /** What another release has sealed is checked once at a start, as a whole: that costs a second. */
-  #check(question: CheckQuestion): Promise<string> {
+  /**
+   * At start-up, documents sealed by another release are validated once as a set instead, because each validation takes
+   * a second.
+   */
+  #check(question: ChangeToCheck): Promise<string> {
     return this.#isOpen
       ? this.#options.check(question)
       : Promise.reject(new Error('it is of another release'));
   }
 
-  #checkFit(kind: DocumentKind, telephony: Telephony, routing: Routing): void {
-    // What the files of all books hold was accepted together; the routing, which is opened last, is checked against it.
+  #checkCompatible(kind: ConfigKind, telephony: Telephony, routing: Routing): void {
+    // The saved files were accepted as a set, so at start-up only the routing, which is opened last, is checked against
+    // the rest.
     if (!this.#isOpen && kind !== 'routing') return;
     const { site } = this.#options;
-    const problems = checkTelephony(withoutLostQueues(telephony, routing), { routing, site });
-    if (problems.length > 0) throw invalidDocument(kind, problems);
+    const problems = checkTelephony(withoutOrphanedQueues(telephony, routing), { routing, site });
+    if (problems.length > 0) throw invalidConfig(kind, problems);
   }
 
-  /** What did not fit one of the others may fit now. */
+  /** Applies a change. A version that was incompatible with the old configuration may now be valid. */
   #onAccepted(): void {
-    if (this.#set.isTaking || !this.#isOpen) return;
-    for (const book of this.#books) book.reconsider();
-    this.#current = this.#now();
+    if (this.#set.isActivating || !this.#isOpen) return;
+    for (const config of this.#configs) config.reconsider();
+    this.#current = this.#currentTelephony();
     this.#options.onChange(this.#rules, this.#current);
   }
 }

@@ -1,31 +1,34 @@
-/** The versions of the routing rules, which are tried on past calls before somebody activates them. */
-import type { CallRecordReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
+/** Manages versions of the routing rules, which can be tried on past calls before activation. */
+import type { CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import { RoutingDryRun, type DryRunStatus } from './routing-dry-run.js';
-import { VersionedBook, type VersionedBookOptions } from './versioned-config.js';
+import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
-export interface RoutingBookOptions extends Omit<VersionedBookOptions<Routing>, 'kind' | 'onAccepted'> {
-  readonly past: Pick<CallRecordReadPort, 'findCalls' | 'findTriggers'>;
-  /** Calls are routed by it from now on. */
+export interface VersionedRoutingOptions extends Omit<
+  VersionedConfigOptions<Routing>,
+  'kind' | 'onAccepted'
+> {
+  readonly past: Pick<CdrReadPort, 'findCalls' | 'findTriggers'>;
+  /** Called when a version becomes active. */
   readonly onRouting: (routing: Routing) => void;
 }
 
-export class RoutingBook extends VersionedBook<Routing> {
+export class VersionedRouting extends VersionedConfig<Routing> {
   readonly #dryRun: RoutingDryRun;
 
-  constructor({ past, onRouting, ...options }: RoutingBookOptions) {
+  constructor({ past, onRouting, ...options }: VersionedRoutingOptions) {
     super({ ...options, kind: 'routing', onAccepted: onRouting });
     this.#dryRun = new RoutingDryRun({ past, clock: options.clock });
   }
 
-  /** Null: nobody has tried one since this process has started. */
+  /** The latest dry run; null if none has run since this process started. */
   get dryRun(): DryRunStatus | null {
     return this.#dryRun.status;
   }
 
   /**
-   * What the version would have made of the calls of the last weeks: begun here, read as `dryRun`.
-   * @throws CONFIG_INVALID, and what the store throws
+   * Starts a dry run of a version against the calls of recent weeks. Read its progress from `dryRun`.
+   * @throws CONFIG_INVALID, or any error from the store.
    */
   async startDryRun(version: number, by: string): Promise<DryRunStatus> {
     const proposed = await this.read(version);

@@ -1,15 +1,11 @@
 /**
- * Tries a version of the routing on the calls of the last weeks, then on the keys and words that moved them, page by page
- * and with pauses, because calls of now are routed by the same process. One at a time: whoever starts another ends the one before.
- * What it has found so far can be read at any moment, so that nobody has to keep a page open for it.
+ * Replays the calls of recent weeks, and then their DTMF and keyword triggers, against a routing version. It works page
+ * by page with pauses, because the same process routes live calls. Starting a run cancels the previous one. Partial
+ * results can be read at any time, so the user need not keep the page open.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type {
-  CallRecord,
-  CallRecordReadPort,
-  PastTrigger,
-} from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { Cdr, CdrReadPort, PastTrigger } from '../../../cluster/store/cdr/cdr-read-port.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { dryRun, joinReports, NO_CALLS, type DryRunReport } from '../routing/model/dry-run.js';
 import {
@@ -18,12 +14,12 @@ import {
   NO_TRIGGERS,
   type TriggerReport,
 } from '../routing/model/dry-run-triggers.js';
-import type { RoutingDocument } from '../routing/model/routing-types.js';
+import type { RoutingConfig } from '../routing/model/routing-types.js';
 
 const DAYS = 30;
 const DAY_MS = 86_400_000;
 const PAGE_CALLS = 500;
-/** Each is looked for in all words of both documents. */
+/** Smaller, because each trigger is matched against all keywords of both versions. */
 const PAGE_TRIGGERS = 100;
 const PAUSE_MS = 20;
 
@@ -32,21 +28,21 @@ export interface DryRunStatus {
   readonly by: string;
   readonly startedWallMs: number;
   readonly state: 'running' | 'done' | 'failed';
-  /** How much has been looked at, the latest first: until 0.5 calls, until 1 keys and words. */
+  /** Progress from 0 to 1, newest records first: calls up to 0.5, then triggers. */
   readonly share: number;
-  /** Of `failed`: why. */
+  /** The reason, if the state is `failed`. */
   readonly problem: string | null;
-  /** So far. */
+  /** Results for calls so far. */
   readonly report: DryRunReport;
-  /** So far. */
+  /** Results for triggers so far. */
   readonly triggers: TriggerReport;
 }
 
-type Past = Pick<CallRecordReadPort, 'findCalls' | 'findTriggers'>;
+type Past = Pick<CdrReadPort, 'findCalls' | 'findTriggers'>;
 
-export interface DryRunOrder extends Pick<DryRunStatus, 'version' | 'by'> {
-  readonly active: RoutingDocument;
-  readonly proposed: RoutingDocument;
+export interface DryRunRequest extends Pick<DryRunStatus, 'version' | 'by'> {
+  readonly active: RoutingConfig;
+  readonly proposed: RoutingConfig;
 }
 
 export class RoutingDryRun {
@@ -59,13 +55,13 @@ export class RoutingDryRun {
     this.#clock = options.clock;
   }
 
-  /** Null: none since this process has started. */
+  /** The latest run; null if none has run since this process started. */
   get status(): DryRunStatus | null {
     return this.#status;
   }
 
-  start(order: DryRunOrder): DryRunStatus {
-    const { version, by } = order;
+  start(request: DryRunRequest): DryRunStatus {
+    const { version, by } = request;
     const begun: DryRunStatus = {
       version,
       by,
@@ -77,12 +73,12 @@ export class RoutingDryRun {
       triggers: NO_TRIGGERS,
     };
     this.#status = begun;
-    void this.#look(order, begun);
+    void this.#run(request, begun);
     return begun;
   }
 
-  /** Never rejects. */
-  async #look({ active, proposed }: DryRunOrder, begun: DryRunStatus): Promise<void> {
+  /** Performs the run. Never rejects. */
+  async #run({ active, proposed }: DryRunRequest, begun: DryRunStatus): Promise<void> {
     let status = begun;
     const isOver = (next: Partial<DryRunStatus>): boolean => {
       if (this.#status !== status) return true;
@@ -92,10 +88,10 @@ export class RoutingDryRun {
     };
     const toWallMs = begun.startedWallMs;
     const time = { fromWallMs: toWallMs - DAYS * DAY_MS, toWallMs };
-    /** Half of all: the calls, or the triggers. */
+    /** Progress within one half of the run (calls or triggers), from 0 to 0.5. */
     const halfUntil = (wallMs: number): number => (toWallMs - wallMs) / (DAYS * DAY_MS) / 2;
     try {
-      for await (const page of this.#pages<CallRecord>(PAGE_CALLS, (more) =>
+      for await (const page of this.#pages<Cdr>(PAGE_CALLS, (more) =>
         this.#past.findCalls({ ...time, ...more }),
       )) {
         const report = joinReports(status.report, dryRun(active, proposed, inboundOf(page)));
@@ -136,7 +132,7 @@ function triggerOf(past: PastTrigger): Parameters<typeof dryRunTriggers>[2][numb
   return { ...trigger, call, isUndone: undoneWallMs !== null };
 }
 
-function inboundOf(page: readonly CallRecord[]): Parameters<typeof dryRun>[2] {
+function inboundOf(page: readonly Cdr[]): Parameters<typeof dryRun>[2] {
   return page
     .filter(({ direction }) => direction === 'inbound')
     .map(({ callId, dialled, caller, openedWallMs }) => ({

@@ -1,52 +1,56 @@
 /**
- * Who works here, as people change it while the site runs: call-takers with their PINs, departments and skills, and what
- * each seat is for. In the store, and in a file of this node, like the routing (active-config.ts).
+ * The staff configuration, which can change at run time: agents with their PINs, departments and skills, and the role
+ * of each seat. Like the routing, it is kept in the store and in a local file (accepted-document.ts).
  */
-import type { ConfigurationDocumentsPort } from '../../../cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import {
-  changePeople,
+  changeStaff,
   peopleOf,
-  refuseChangedMeanwhile,
-  withPeople,
+  checkNoConflict,
+  withStaff,
   type People,
-  type PeopleChange,
+  type StaffChange,
 } from '../../../firmware-config/derive/staff.js';
 import { deepFreeze } from '../../../firmware-config/validate/problems.js';
-import { openSealed, sealDocument } from '../../../firmware-config/load/sealed-config.js';
+import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
-import { AcceptedDocument, type AcceptedDocumentOptions } from './active-config.js';
+import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
-export interface PeopleBookOptions extends Pick<
-  AcceptedDocumentOptions<People>,
+export interface StaffConfigOptions extends Pick<
+  ActiveConfigOptions<People>,
   'file' | 'acceptTogether' | 'clock' | 'log'
 > {
-  /** That this node was set up with. */
+  /** The telephony configuration from the node's initial setup. */
   readonly given: Telephony;
-  readonly documents: Pick<
-    ConfigurationDocumentsPort,
-    'findActive' | 'findActiveAtLeader' | 'addFirst' | 'change'
-  >;
-  /** Everything, and slowly. @returns text of the sealed document @throws CONFIG_INVALID */
+  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst' | 'change'>;
+  /**
+   * Runs the full, slow validation.
+   * @returns The text of the sealed document.
+   * @throws CONFIG_INVALID if it is invalid.
+   */
   readonly check: (people: People) => Promise<string>;
-  /** With these people: does it fit the routing of this node? @throws CONFIG_INVALID */
-  readonly checkFit: (telephony: Telephony) => void;
-  /** The telephony document with the people of now. */
-  readonly onPeople: (telephony: Telephony) => void;
+  /**
+   * Checks that a configuration with this staff is compatible with the node's routing.
+   * @throws CONFIG_INVALID if it is not.
+   */
+  readonly checkCompatible: (telephony: Telephony) => void;
+  /** Receives the telephony configuration with the current staff. */
+  readonly onStaff: (telephony: Telephony) => void;
 }
 
 const KIND = 'people';
 
-export class PeopleBook {
-  readonly #options: PeopleBookOptions;
-  readonly accepted: AcceptedDocument<People>;
+export class StaffConfig {
+  readonly #options: StaffConfigOptions;
+  readonly accepted: ActiveConfig<People>;
   #telephony: Telephony;
   #isOpen = false;
 
-  constructor(options: PeopleBookOptions) {
+  constructor(options: StaffConfigOptions) {
     this.#options = options;
     const { given, file, documents, acceptTogether, clock, log } = options;
     this.#telephony = given;
-    this.accepted = new AcceptedDocument({
+    this.accepted = new ActiveConfig({
       kind: KIND,
       given: peopleOf(given),
       file,
@@ -56,22 +60,25 @@ export class PeopleBook {
       log: log.child({ part: 'people' }),
       read: (json) => this.#read(json),
       onAccepted: (people) => {
-        this.#telephony = withPeople(given, people);
-        options.onPeople(this.#telephony);
+        this.#telephony = withStaff(given, people);
+        options.onStaff(this.#telephony);
       },
     });
   }
 
-  /** With the people of now. */
+  /** The telephony configuration with the current staff. */
   get telephony(): Telephony {
     return this.#telephony;
   }
 
-  /** Before the routing: what both files hold was accepted together, and the routing is checked against this. */
+  /**
+   * Loads the accepted staff. Call this before opening the routing, which is checked against it; both files were
+   * accepted together.
+   */
   async open(): Promise<Telephony> {
     const people = await this.accepted.open();
     this.#isOpen = true;
-    this.#telephony = withPeople(this.#options.given, people);
+    this.#telephony = withStaff(this.#options.given, people);
     return this.#telephony;
   }
 
@@ -83,18 +90,18 @@ export class PeopleBook {
     this.accepted.stop();
   }
 
-  /** The routing has changed. */
+  /** Retries a rejected version after the routing has changed. */
   reconsider(): void {
     this.accepted.reconsider();
   }
 
   /**
-   * Counts on every node as soon as its copy of the store has it.
-   * @throws CONFIG_INVALID, CONFIG_CHANGED_MEANWHILE, and what the store throws
+   * Applies a change. It takes effect on each node as soon as that node's replica of the store has it.
+   * @throws CONFIG_INVALID, CONFIG_CHANGED_MEANWHILE, or any error from the store.
    */
-  async change(change: PeopleChange, by: string): Promise<void> {
-    const { given, check, checkFit, documents } = this.#options;
-    await check(changePeople(this.accepted.document, change));
+  async change(change: StaffChange, by: string): Promise<void> {
+    const { given, check, checkCompatible, documents } = this.#options;
+    await check(changeStaff(this.accepted.document, change));
     const { version } = await documents.change(
       KIND,
       (json) => {
@@ -103,26 +110,29 @@ export class PeopleBook {
             ? { document: peopleOf(given), isSealed: true }
             : openSealed(KIND, JSON.parse(json));
         const before = document as People;
-        // A seat that was added to the set-up since is in no document yet, and was seen as it was set up.
-        refuseChangedMeanwhile(peopleOf(withPeople(given, before)), change);
-        const after = changePeople(before, change);
-        // Under a seal of this release nobody would look at what an older one has let in.
+        // A seat that was added to the setup later is in no stored document yet, so the client saw its setup values.
+        checkNoConflict(peopleOf(withStaff(given, before)), change);
+        const after = changeStaff(before, change);
+        // Validate fully: once sealed by this release, anything that an older release allowed would never be checked.
         if (!isSealed) return check(after);
-        checkFit(withPeople(given, after));
-        return sealDocument(KIND, after);
+        checkCompatible(withStaff(given, after));
+        return sealConfig(KIND, after);
       },
       by,
     );
-    await this.accepted.reach(version);
+    await this.accepted.waitForVersion(version);
   }
 
-  /** What this release has sealed need not be checked by the slow library again. @throws CONFIG_INVALID */
+  /**
+   * Parses a version. One sealed by this release skips the slow validation.
+   * @throws CONFIG_INVALID if it is invalid.
+   */
   async #read(json: string): Promise<People> {
-    const { given, check, checkFit } = this.#options;
+    const { given, check, checkCompatible } = this.#options;
     const { document, isSealed } = openSealed(KIND, JSON.parse(json));
     const people = document as People;
     if (!isSealed) return openSealed(KIND, JSON.parse(await check(people))).document as People;
-    if (this.#isOpen) checkFit(withPeople(given, people));
+    if (this.#isOpen) checkCompatible(withStaff(given, people));
     return deepFreeze(people);
   }
 }

@@ -1,14 +1,18 @@
 import { Worker } from 'node:worker_threads';
 import { OperatingError, type OperatingErrorFields } from '../../../cluster/base/errors.js';
-import type { CheckQuestion } from '../../../firmware-config/validate/check-change.js';
+import type { ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
 
 export type CheckAnswer = { readonly json: string } | { readonly error: OperatingErrorFields };
 
 /** Far more than any document needs. */
 const HEAP_MB_MAX = 128;
 
-/** @returns text that checkQuestion has made of it @throws CONFIG_INVALID */
-export async function checkInWorker(question: CheckQuestion): Promise<string> {
+/**
+ * Validates a document in a worker thread.
+ * @returns The text that `checkConfigChange` produces.
+ * @throws CONFIG_INVALID if the document is invalid.
+ */
+export async function checkInWorker(question: ChangeToCheck): Promise<string> {
   const worker = new Worker(new URL('./validate-worker-main.js', import.meta.url), {
     workerData: question,
     resourceLimits: { maxOldGenerationSizeMb: HEAP_MB_MAX },

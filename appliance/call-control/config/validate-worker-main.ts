@@ -1,15 +1,15 @@
 /**
- * Checks one changed document in a thread of its own: the checking library takes half a second of a core to load, and
- * the thread of the calls has none to spare. Posts `{ json }` or `{ error }` and ends.
+ * Validates one changed document in a worker thread, because the validation library takes half a second of CPU to load
+ * and the call-handling thread cannot spare it. Posts `{ json }` or `{ error }` and exits.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { isOperatingError } from '../../../cluster/base/errors.js';
-import { checkQuestion, type CheckQuestion } from '../../../firmware-config/validate/check-change.js';
+import { checkConfigChange, type ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
 import type { CheckAnswer } from './validate-in-worker.js';
 
 function answer(): CheckAnswer {
   try {
-    return { json: checkQuestion(workerData as CheckQuestion) };
+    return { json: checkConfigChange(workerData as ChangeToCheck) };
   } catch (error) {
     if (!isOperatingError(error)) throw error;
     const { code, message, action, retryable, details } = error;

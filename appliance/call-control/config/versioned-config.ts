@@ -1,34 +1,41 @@
 /**
- * The versions of a document of the hospital: proposed, activated, rolled back by people, in the store; and the one by
- * which this node goes (active-config.ts).
+ * Manages the versions of a configuration document in the store, which users propose, activate and roll back, and the
+ * version that is active on this node (accepted-document.ts).
  */
 import type {
-  ConfigurationDocumentsPort,
-  DocumentVersion,
+  ConfigVersionsPort,
+  ConfigVersion,
 } from '../../../cluster/store/config/config-versions-port.js';
 import { configErrors } from '../../../firmware-config/errors.js';
 import { deepFreeze } from '../../../firmware-config/validate/problems.js';
 import { openSealed } from '../../../firmware-config/load/sealed-config.js';
-import { AcceptedDocument, type AcceptedDocumentOptions, type DocumentStatus } from './active-config.js';
+import { ActiveConfig, type ActiveConfigOptions, type ConfigStatus } from './active-config.js';
 
-export interface VersionedBookOptions<T extends object> extends Omit<
-  AcceptedDocumentOptions<T>,
+export interface VersionedConfigOptions<T extends object> extends Omit<
+  ActiveConfigOptions<T>,
   'read' | 'documents'
 > {
-  readonly documents: ConfigurationDocumentsPort;
-  /** As a person wrote it. @returns text of the sealed document @throws CONFIG_INVALID */
+  readonly documents: ConfigVersionsPort;
+  /**
+   * Validates a document as a user wrote it.
+   * @returns The text of the sealed document.
+   * @throws CONFIG_INVALID if it is invalid.
+   */
   readonly check: (document: unknown) => Promise<string>;
-  /** Checked before, by itself: does it fit what this node has besides? @throws CONFIG_INVALID */
-  readonly checkFit: (document: T) => void;
+  /**
+   * Checks that a valid document is compatible with the node's other configuration.
+   * @throws CONFIG_INVALID if it is not.
+   */
+  readonly checkCompatible: (document: T) => void;
 }
 
-export class VersionedBook<T extends object> {
-  readonly #options: VersionedBookOptions<T>;
-  readonly accepted: AcceptedDocument<T>;
+export class VersionedConfig<T extends object> {
+  readonly #options: VersionedConfigOptions<T>;
+  readonly accepted: ActiveConfig<T>;
 
-  constructor(options: VersionedBookOptions<T>) {
+  constructor(options: VersionedConfigOptions<T>) {
     this.#options = options;
-    this.accepted = new AcceptedDocument({ ...options, read: (json) => this.#read(json) });
+    this.accepted = new ActiveConfig({ ...options, read: (json) => this.#read(json) });
   }
 
   open(): Promise<T> {
@@ -43,67 +50,78 @@ export class VersionedBook<T extends object> {
     this.accepted.stop();
   }
 
-  status(): DocumentStatus<T> {
+  status(): ConfigStatus<T> {
     return this.accepted.status();
   }
 
-  /** Never rejects. */
-  look(): Promise<void> {
-    return this.accepted.look();
+  /** Checks the store for a different active version. Never rejects. */
+  poll(): Promise<void> {
+    return this.accepted.poll();
   }
 
   reconsider(): void {
     this.accepted.reconsider();
   }
 
-  versions(): Promise<readonly DocumentVersion[]> {
+  versions(): Promise<readonly ConfigVersion[]> {
     return this.#options.documents.list(this.#options.kind);
   }
 
-  /** @throws CONFIG_INVALID when it does not fit this node any more, and what the store throws */
+  /**
+   * Reads a version from the store.
+   * @throws CONFIG_INVALID if it is no longer compatible with this node, or any error from the store.
+   */
   async read(version: number): Promise<T> {
     return this.#read((await this.#options.documents.getVersion(this.#options.kind, version)).json);
   }
 
-  /** @throws CONFIG_INVALID, and what the store throws */
-  async propose(document: unknown, by: string): Promise<DocumentVersion> {
+  /**
+   * Validates a document and stores it as a new version.
+   * @throws CONFIG_INVALID, or any error from the store.
+   */
+  async propose(document: unknown, by: string): Promise<ConfigVersion> {
     const { check, documents, kind } = this.#options;
     return documents.add(kind, await check(document), by);
   }
 
   /**
-   * @param insteadOf which was active when somebody decided it
-   * @throws CONFIG_INVALID when it does not fit this node any more, CONFIG_CHANGED_MEANWHILE, and what the store throws
+   * Activates a version.
+   * @param insteadOf The version that was active when the user decided.
+   * @throws CONFIG_INVALID if it is no longer compatible with this node, CONFIG_CHANGED_MEANWHILE, or any error from
+   *   the store.
    */
-  async activate(version: number, by: string, insteadOf?: number): Promise<DocumentVersion> {
+  async activate(version: number, by: string, insteadOf?: number): Promise<ConfigVersion> {
     const { documents, kind } = this.#options;
     await this.read(version);
-    return this.#reach(await documents.activate(kind, version, by, insteadOf));
+    return this.#waitUntilActive(await documents.activate(kind, version, by, insteadOf));
   }
 
   /**
-   * To the version that was active before.
-   * @param insteadOf as for `activate`
-   * @throws STORE_NO_SUCH_DOCUMENT, CONFIG_CHANGED_MEANWHILE, and what the store throws
+   * Reactivates the previously active version.
+   * @param insteadOf As for `activate`.
+   * @throws STORE_NO_SUCH_DOCUMENT, CONFIG_CHANGED_MEANWHILE, or any error from the store.
    */
-  async rollBack(by: string, insteadOf?: number): Promise<DocumentVersion> {
+  async rollBack(by: string, insteadOf?: number): Promise<ConfigVersion> {
     const { documents, kind } = this.#options;
-    return this.#reach(await documents.rollBack(kind, by, insteadOf));
+    return this.#waitUntilActive(await documents.rollBack(kind, by, insteadOf));
   }
 
-  async #reach(activated: DocumentVersion): Promise<DocumentVersion> {
+  async #waitUntilActive(activated: ConfigVersion): Promise<ConfigVersion> {
     if (!activated.isActive) throw configErrors.CONFIG_CHANGED_MEANWHILE({ what: this.#options.kind });
-    await this.accepted.reach(activated.version);
+    await this.accepted.waitForVersion(activated.version);
     return activated;
   }
 
-  /** What this release has sealed need not be checked by the slow library again. @throws CONFIG_INVALID */
+  /**
+   * Parses a version. One sealed by this release skips the slow validation.
+   * @throws CONFIG_INVALID if it is invalid.
+   */
   async #read(json: string): Promise<T> {
-    const { kind, check, checkFit } = this.#options;
+    const { kind, check, checkCompatible } = this.#options;
     const { document, isSealed } = openSealed(kind, JSON.parse(json));
     if (!isSealed) return openSealed(kind, JSON.parse(await check(document))).document as T;
     const checked = deepFreeze(document as T);
-    checkFit(checked);
+    checkCompatible(checked);
     return checked;
   }
 }

@@ -1,36 +1,36 @@
 /**
- * Whether this node can serve calls, found out by one before it gets any: two parties of this process hear each other
- * through the relay, while the SIP engine is there. What came of it is a fact of live state, by which the node service
- * says whether an address may be moved here.
+ * Checks that this node can serve calls before it receives any: the SIP engine must be connected, and two in-process
+ * endpoints must hear each other through rtpengine. The result is written to live state, where the node service uses it
+ * to decide whether an address may move here.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TonePartyPort } from './test-calls.js';
 
 export interface SelfTestOptions {
   readonly node: string;
   readonly media: Pick<RtpengineMedia, 'offerInside' | 'joinTo' | 'close'>;
-  readonly isEngineThere: () => boolean;
-  /** The relay has been told of the calls of a partner that is there: they could come here. */
+  readonly isEngineConnected: () => boolean;
+  /** Whether rtpengine has replicas of the calls of a running partner, which could move here. */
   readonly hasCopies: () => boolean;
-  /** On the loopback. */
+  /** Opens a tone endpoint on the loopback interface. */
   readonly openParty: (hz: number) => Promise<TonePartyPort>;
   readonly newMediaCallId: () => string;
-  readonly facts: Pick<LiveFactsPort, 'put'>;
+  readonly facts: Pick<LiveRecordsPort, 'put'>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 const [ONE_HZ, OTHER_HZ] = [750, 1150];
-/** Until the engine is there, and until a tone is heard. */
-const WAIT_MS_MAX = 3000;
-const LOOK_MS = 50;
-/** Engine, relay and partner are switched on together with this process, and any of them may be later. */
+/** Timeout for each step, such as connecting to the engine or detecting a tone. */
+const STEP_TIMEOUT_MS = 3000;
+const POLL_INTERVAL_MS = 50;
+/** Start-up grace period: the engine, rtpengine and the partner start together with this process and may be slower. */
 const STARTING_MS = 10_000;
-const AGAIN_MS = 1000;
-const EVERY_MS = 60_000;
+const RETRY_MS = 1000;
+const TEST_INTERVAL_MS = 60_000;
 
 export class SelfTest {
   readonly #options: SelfTestOptions;
@@ -40,17 +40,17 @@ export class SelfTest {
     this.#options = options;
   }
 
-  /** Each minute; until it has passed, each second. */
+  /** Runs the test every minute, or every second while it fails. */
   async start(): Promise<void> {
     const { node, facts, clock, log } = this.#options;
     const startedMs = clock.monotonicMs();
     let warned: string | undefined;
     let last: string | undefined = 'its call control has just started';
-    // The process before this one may have left that all was well.
+    // Overwrite any passing result that the previous process left.
     facts.put('selfTest', node, { why: last });
     for (;;) {
       let why = await this.#findFault();
-      // Once may be the load of a moment.
+      // Retry once, because a single failure may be caused by a load spike.
       if (why !== undefined && last === undefined) why = await this.#findFault();
       if (this.#isStopped) return;
       if (why !== last) facts.put('selfTest', node, { why: why ?? null });
@@ -59,7 +59,7 @@ export class SelfTest {
         warned = why;
       } else if (why !== undefined && why !== last) log.info({ why }, 'the call to ourselves has to wait');
       last = why;
-      await clock.sleep(why === undefined ? EVERY_MS : AGAIN_MS);
+      await clock.sleep(why === undefined ? TEST_INTERVAL_MS : RETRY_MS);
     }
   }
 
@@ -67,10 +67,13 @@ export class SelfTest {
     this.#isStopped = true;
   }
 
-  /** @returns undefined: all is well */
+  /**
+   * Runs the test once.
+   * @returns The fault, or undefined if the test passed.
+   */
   async #findFault(): Promise<string | undefined> {
-    const { isEngineThere, hasCopies, media, newMediaCallId, openParty } = this.#options;
-    if (!(await this.#until(isEngineThere))) return 'call control has no SIP engine';
+    const { isEngineConnected, hasCopies, media, newMediaCallId, openParty } = this.#options;
+    if (!(await this.#until(isEngineConnected))) return 'call control has no SIP engine';
     if (!(await this.#until(hasCopies))) return 'its media relay does not know the calls of the partner yet';
     const mediaCallId = newMediaCallId();
     const parties: TonePartyPort[] = [];
@@ -81,8 +84,8 @@ export class SelfTest {
       parties.push(other);
       const [leg, otherLeg] = ['one', 'other'].map((legTag) => ({ mediaCallId, legTag }));
       if (leg === undefined || otherLeg === undefined) return 'there are no parties';
-      other.speakTo(await media.offerInside(leg, one.sdp, otherLeg.legTag));
-      one.speakTo(await media.joinTo(leg, one.sdp, otherLeg, other.sdp, undefined));
+      other.sendToneTo(await media.offerInside(leg, one.sdp, otherLeg.legTag));
+      one.sendToneTo(await media.joinTo(leg, one.sdp, otherLeg, other.sdp, undefined));
       const areHeard = await this.#until(() => one.hears(OTHER_HZ) && other.hears(ONE_HZ));
       return areHeard ? undefined : 'a call through its media relay is silent';
     } catch (error) {
@@ -95,8 +98,8 @@ export class SelfTest {
 
   async #until(fits: () => boolean): Promise<boolean> {
     const { clock } = this.#options;
-    const endMs = clock.monotonicMs() + WAIT_MS_MAX;
-    while (!fits() && clock.monotonicMs() < endMs) await clock.sleep(LOOK_MS);
+    const endMs = clock.monotonicMs() + STEP_TIMEOUT_MS;
+    while (!fits() && clock.monotonicMs() < endMs) await clock.sleep(POLL_INTERVAL_MS);
     return fits();
   }
 }

@@ -1,13 +1,13 @@
 /**
- * Calls that prove the way of emergencies: out over a trunk to a number of ours, and back in, with a tone that is heard
- * both ways. No seat rings, no place in a queue is taken, no record of a patient is written.
+ * Test calls that verify the emergency path: out over a trunk to one of our own numbers and back in, with a tone
+ * checked in both directions. They ring no seat, take no queue position and write no CDR.
  *
- *     dial ──INVITE──► carrier ──INVITE──► this node, or its partner: answered by a party with a tone of its own
+ *     dial ──INVITE──► carrier ──INVITE──► this node or its partner answers with a second tone
  *      │                                        │
- *      └─ hears the other's tone? ◄── media ──► hears ours? ──► told to who dialled
+ *      └─ second tone heard? ◄───── media ────► first tone heard? ──► reported to the dialling node
  *
- * What comes back is known by the number that is tested and by our own number as its caller, while the test runs. Should it
- * be a person all the same, nothing of ours is heard, and the call goes where it would have gone (`onStranger`).
+ * While a test runs, the returning call is recognised by the tested number and our own caller ID. If it turns out to be
+ * a real caller, our tone is not detected and the call is routed normally (`onUnknownCaller`).
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -16,87 +16,92 @@ import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { Credentials, IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import { applianceErrors } from '../errors.js';
-import { moveTimes } from '../calls/model/clock-offset.js';
-import type { RoutingDocument } from '../routing/model/routing-types.js';
-import { wayOver } from '../routing/destination-resolver.js';
+import { shiftTimestamps } from '../calls/model/clock-offset.js';
+import type { RoutingConfig } from '../routing/model/routing-types.js';
+import { routeOverTrunk } from '../routing/destination-resolver.js';
 import type { Peer } from '../routing/model/peer.js';
 
-/** How far it came. */
+/** How far the test call got. */
 export type TestOutcome =
   | 'ok'
-  /** No answer to the INVITE, or a refusal (`status`). */
+  /** The INVITE timed out or was rejected (see `status`). */
   | 'notAnswered'
-  /** Somebody answered, and nothing came back. */
+  /** The call was answered but did not come back to us. */
   | 'notReturned'
-  /** It came back; what was sent out was not heard there. */
+  /** The call came back, but the outgoing tone was not heard at the far end. */
   | 'silentIn'
-  /** What was sent back was not heard. */
+  /** The returned tone was not heard. */
   | 'silentOut'
-  /** Our own relay or network. */
+  /** The local rtpengine or network failed. */
   | 'notSent';
 
 export interface TestCallStatus {
   readonly number: string;
   readonly trunkId: string;
-  /** Undefined: not tested yet. */
+  /** Undefined if not tested yet. */
   readonly outcome: TestOutcome | undefined;
-  /** SIP status that ended it; undefined: it was answered. */
+  /** The SIP status of the failure; undefined if the call was answered. */
   readonly status: number | undefined;
-  /** From the INVITE to its return, ms. */
+  /** Milliseconds from the INVITE until the call came back. */
   readonly returnedMs: number | undefined;
   readonly atWallMs: number | undefined;
   readonly failuresInARow: number;
-  /** Not sooner than this. */
+  /** The earliest time for the next test. */
   readonly dueWallMs: number;
 }
 
 export interface ListedTest extends TestCallStatus {
-  /** Nobody makes the test calls that the documents want. Of two nodes the one that has tested last is right. */
+  /**
+   * Whether the configured test calls are not being made. Of the two nodes, the one that tested last is authoritative.
+   */
   readonly isOverdue: boolean;
 }
 
-/** A test that is under way, for the node at which it may come back. */
+/** Announces a running test to a node on which the call may come back. */
 export interface TestNotice {
   readonly testId: string;
   readonly number: string;
   readonly callerId: string;
-  /** 0: it is over. */
+  /** How long the notice is valid; 0 means that the test has ended. */
   readonly forMs: number;
 }
 
-/** What became of what came back. */
+/** The progress of the returned call. */
 export interface TestReturn {
   readonly testId: string;
   readonly state: 'returned' | 'heard' | 'silent';
 }
 
-/** A party with a tone (media/tone-party.ts). */
+/** An RTP endpoint that sends and detects tones (media/tone-party.ts). */
 export interface TonePartyPort {
   readonly sdp: string;
-  speakTo(sdp: string): void;
+  sendToneTo(sdp: string): void;
   hears(hz: number): boolean;
   close(): void;
 }
 
 export interface TestCallsOptions {
   readonly telephony: Telephony;
-  readonly routing: () => RoutingDocument;
+  readonly routing: () => RoutingConfig;
   readonly media: Pick<MediaPort, 'offerFrom' | 'joinTo' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'answer' | 'call' | 'end'>;
   readonly openParty: (hz: number) => Promise<TonePartyPort>;
-  /** Service address that this node calls from. */
+  /** Returns the service address that this node calls from. */
   readonly localAddress: () => string | undefined;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
   readonly nextCallId: () => string;
   readonly newMediaCallId: (callId: string) => string;
-  readonly tellPartner: (
+  readonly sendToPartner: (
     message:
       | ({ kind: 'testNotice' } & TestNotice)
       | ({ kind: 'testReturn' } & TestReturn)
       | { kind: 'testResult'; status: TestCallStatus },
   ) => void;
-  /** It was no test: whoever is on the line is to be served. @param isAnswered his INVITE has a 200 already */
-  readonly onStranger: (incoming: IncomingCall, peer: Peer, isAnswered: boolean) => void;
+  /**
+   * Called when the call turns out to be a real caller, who must be served.
+   * @param isAnswered Whether the INVITE has already been answered.
+   */
+  readonly onUnknownCaller: (incoming: IncomingCall, peer: Peer, isAnswered: boolean) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -112,13 +117,13 @@ interface Waiting {
 
 const OUT_HZ = 750;
 const BACK_HZ = 1150;
-const ANSWER_MS_MAX = 5000;
-const TONE_MS_MAX = 2500;
-/** For a stranger's call: how long our own takes to be gone. */
-const GONE_MS_MAX = 1500;
-const LOOK_EVERY_MS = 50;
+const ANSWER_TIMEOUT_MS = 5000;
+const TONE_TIMEOUT_MS = 2500;
+/** How long to wait for the call to end before concluding that it is a real caller. */
+const HANGUP_TIMEOUT_MS = 1500;
+const POLL_INTERVAL_MS = 50;
 
-/** Without a test for so many times the usual, nobody makes them. */
+/** A test is overdue after this many intervals. */
 const PERIODS_MAX = 3;
 
 export class TestCalls {
@@ -127,7 +132,7 @@ export class TestCalls {
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
   readonly #returns = new Map<string, TestReturn['state']>();
-  /** By leg id. */
+  /** Event handlers of test legs, keyed by leg ID. */
   readonly #legs = new Map<string, Waiting>();
   #isRunning = false;
   #startedWallMs: number;
@@ -138,7 +143,10 @@ export class TestCalls {
     this.#startedWallMs = options.clock.wallMs();
   }
 
-  /** Every emergency number that can be dialled from outside, over every trunk; of a range nobody can dial the beginning. */
+  /**
+   * Lists one test per trunk for each externally dialable emergency number. Prefix rules are skipped because they
+   * cannot be dialled.
+   */
   list(): readonly ListedTest[] {
     const { telephony, routing, clock } = this.#options;
     const everyMs = telephony.testCallsEverySeconds * 1000;
@@ -155,7 +163,10 @@ export class TestCalls {
     );
   }
 
-  /** One after the other: a test that waits for another one is refused. @throws CALLS_BAD_ORDER, CALLS_TEST_RUNS */
+  /**
+   * Runs a test. Only one can run at a time.
+   * @throws CALLS_BAD_ORDER for an unknown number or trunk, or CALLS_TEST_RUNS if another test is running.
+   */
   async run(number: string, trunkId: string): Promise<TestCallStatus> {
     const trunk = this.#options.telephony.trunks.find(({ id }) => id === trunkId);
     if (trunk === undefined || !this.list().some((one) => one.number === number))
@@ -175,40 +186,43 @@ export class TestCalls {
 
   onClockSet(byMs: number): void {
     this.#startedWallMs += byMs;
-    for (const [key, status] of this.#statuses) this.#statuses.set(key, moveTimes(status, byMs));
+    for (const [key, status] of this.#statuses) this.#statuses.set(key, shiftTimestamps(status, byMs));
   }
 
-  /** A test of the partner's. */
+  /** Records a test that the partner has started or ended. */
   onNotice({ testId, number, callerId, forMs }: TestNotice): void {
     this.#keepNotice({ testId, number, callerId, forMs }, true);
   }
 
-  /** What came back at the partner. */
+  /** Records the progress of a call that came back on the partner. */
   onReturn({ testId, state }: TestReturn): void {
     if (this.#returns.has(testId)) this.#returns.set(testId, state);
   }
 
-  /** Of this node and its partner, which tells them to the process after this one. */
+  /** The results from both nodes. The partner resends them to the next process after a restart. */
   get results(): readonly TestCallStatus[] {
     return [...this.#statuses.values()];
   }
 
-  /** As the partner has it. */
+  /** Stores a result from the partner if it is newer. */
   onResult(status: TestCallStatus): void {
     const { number, trunkId, atWallMs = 0 } = status;
     if (atWallMs > (this.#statusOf(number, trunkId).atWallMs ?? 0)) this.#keepResult(status);
   }
 
-  /** @returns whether the call is one of a test that has come back: nobody else has to do anything about it */
+  /**
+   * Handles the call if it is a returning test call.
+   * @returns Whether it was claimed and needs no further routing.
+   */
   claims(incoming: IncomingCall, peer: Peer): boolean {
     if (peer.kind !== 'trunk' || incoming.sdp === '') return false;
     const { numberPlan } = this.#options.routing();
     const nowMs = this.#options.clock.monotonicMs();
-    // The newest first: a partner that has died during a test of its own does not say that it is over.
+    // Check the newest first, because a partner that failed during a test never withdraws its notice.
     for (const notice of [...this.#notices.values()].reverse()) {
       if (notice.untilMs < nowMs) this.#notices.delete(notice.testId);
-      else if (isOf(notice, incoming, numberPlan)) {
-        // Once: the next one is somebody.
+      else if (matchesNotice(notice, incoming, numberPlan)) {
+        // A notice matches only once; the next such call is a real caller.
         this.#notices.delete(notice.testId);
         void this.#answer(notice, incoming, peer);
         return true;
@@ -217,7 +231,10 @@ export class TestCalls {
     return false;
   }
 
-  /** @returns whether it is a leg of a test */
+  /**
+   * Handles a leg event.
+   * @returns Whether the leg belongs to a test.
+   */
   onLeg(event: LegEvent): boolean {
     const waiting = this.#legs.get(event.legId);
     waiting?.onLeg(event);
@@ -252,7 +269,7 @@ export class TestCalls {
       dueWallMs,
     };
     this.#keepResult(result);
-    this.#options.tellPartner({ kind: 'testResult', status: result });
+    this.#options.sendToPartner({ kind: 'testResult', status: result });
     this.#log[outcome === 'ok' ? 'info' : 'warn'](result, 'test call');
     return result;
   }
@@ -261,14 +278,14 @@ export class TestCalls {
     number: string,
     trunk: TelephonyTrunk,
   ): Promise<Pick<TestCallStatus, 'status' | 'returnedMs'> & { readonly outcome: TestOutcome }> {
-    const { clock, media, signalling, openParty, nextCallId, newMediaCallId, tellPartner } = this.#options;
+    const { clock, media, signalling, openParty, nextCallId, newMediaCallId, sendToPartner } = this.#options;
     const testId = nextCallId();
     const legId = `${testId}-0`;
     const mediaCallId = newMediaCallId(testId);
     const [own, far]: MediaLeg[] = ['tone', legId].map((legTag) => ({ mediaCallId, legTag }));
     const startMs = clock.monotonicMs();
     let returnedMs: number | undefined;
-    const notice = { testId, number, callerId: trunk.callerId, forMs: ANSWER_MS_MAX };
+    const notice = { testId, number, callerId: trunk.callerId, forMs: ANSWER_TIMEOUT_MS };
     const party = await openParty(OUT_HZ).catch(() => undefined);
     if (party === undefined || own === undefined || far === undefined)
       return { outcome: 'notSent', status: undefined, returnedMs };
@@ -277,16 +294,16 @@ export class TestCalls {
       const offer = await media.offerFrom(own, party.sdp, legId, trunk.media);
       this.#returns.set(testId, 'silent');
       this.#keepNotice(notice, false);
-      tellPartner({ kind: 'testNotice', ...notice });
+      sendToPartner({ kind: 'testNotice', ...notice });
       signalling.call({ ...this.#routeTo(number, trunk), legId, sdp: offer });
-      const answer = await answered.answer(ANSWER_MS_MAX);
+      const answer = await answered.answer(ANSWER_TIMEOUT_MS);
       if (typeof answer === 'number') return { outcome: 'notAnswered', status: answer, returnedMs };
-      party.speakTo(await media.joinTo(own, party.sdp, far, answer, undefined));
+      party.sendToneTo(await media.joinTo(own, party.sdp, far, answer, undefined));
       const isBack = await this.#until(() => {
         const state = this.#returns.get(testId);
         if (state !== 'silent') returnedMs ??= clock.monotonicMs() - startMs;
         return state === 'heard' && party.hears(BACK_HZ);
-      }, TONE_MS_MAX);
+      }, TONE_TIMEOUT_MS);
       if (isBack) return { outcome: 'ok', status: undefined, returnedMs };
       const state = this.#returns.get(testId);
       const outcome = state === 'silent' ? 'notReturned' : state === 'heard' ? 'silentOut' : 'silentIn';
@@ -297,7 +314,7 @@ export class TestCalls {
     } finally {
       answered.stop();
       this.#keepNotice({ ...notice, forMs: 0 }, false);
-      tellPartner({ kind: 'testNotice', ...notice, forMs: 0 });
+      sendToPartner({ kind: 'testNotice', ...notice, forMs: 0 });
       this.#returns.delete(testId);
       signalling.end(legId);
       party.close();
@@ -307,17 +324,17 @@ export class TestCalls {
 
   #routeTo(number: string, trunk: TelephonyTrunk) {
     const { localAddress, routing, credentialsOf } = this.#options;
-    const way = wayOver(trunk, number, trunk.callerId, routing().numberPlan);
+    const way = routeOverTrunk(trunk, number, trunk.callerId, routing().numberPlan);
     return {
       ...way,
       from: { ...way.from, name: 'test call' },
       localAddress: localAddress(),
       credentials: credentialsOf(trunk.id),
-      ringMs: ANSWER_MS_MAX,
+      ringMs: ANSWER_TIMEOUT_MS,
     };
   }
 
-  /** The far end of a test. */
+  /** Acts as the far end of a test. */
   async #answer(notice: Notice, incoming: IncomingCall, peer: Peer): Promise<void> {
     const { media, signalling, openParty, newMediaCallId } = this.#options;
     const { legId, sdp, callId } = incoming;
@@ -328,17 +345,17 @@ export class TestCalls {
     let [isTest, isAnswered] = [false, false];
     try {
       if (party === undefined || caller === undefined || own === undefined) return;
-      this.#tellReturn(notice, 'returned');
-      party.speakTo(await media.offerFrom(caller, sdp, 'tone', 'rtp'));
+      this.#reportReturn(notice, 'returned');
+      party.sendToneTo(await media.offerFrom(caller, sdp, 'tone', 'rtp'));
       const answer = await media.joinTo(caller, sdp, own, party.sdp, undefined);
       isAnswered = await signalling.answer(legId, answer);
-      // He has gone.
+      // The caller has gone.
       if (!isAnswered) isTest = true;
-      else if (await this.#until(() => party.hears(OUT_HZ) || ended.isOver(), TONE_MS_MAX)) {
+      else if (await this.#until(() => party.hears(OUT_HZ) || ended.isOver(), TONE_TIMEOUT_MS)) {
         isTest = true;
-        if (party.hears(OUT_HZ)) this.#tellReturn(notice, 'heard');
-        await this.#until(() => ended.isOver(), ANSWER_MS_MAX);
-      } else isTest = await this.#until(() => ended.isOver(), GONE_MS_MAX);
+        if (party.hears(OUT_HZ)) this.#reportReturn(notice, 'heard');
+        await this.#until(() => ended.isOver(), ANSWER_TIMEOUT_MS);
+      } else isTest = await this.#until(() => ended.isOver(), HANGUP_TIMEOUT_MS);
     } catch (error) {
       this.#log.warn({ err: error }, 'what came back of a test call was not answered');
     } finally {
@@ -346,22 +363,23 @@ export class TestCalls {
       if (isTest) signalling.end(legId);
       await this.#closeMedia(mediaCallId);
       ended.stop();
-      // Who has hung up meanwhile would wait in a queue for ever: nobody else hears of it.
-      if (!isTest && !ended.isOver()) this.#options.onStranger(incoming, peer, isAnswered);
+      // Skip a caller who has hung up meanwhile. No other component saw that event, so the call would stay queued
+      // indefinitely.
+      if (!isTest && !ended.isOver()) this.#options.onUnknownCaller(incoming, peer, isAnswered);
     }
   }
 
-  #tellReturn({ testId, isOfPartner }: Notice, state: TestReturn['state']): void {
-    if (isOfPartner) this.#options.tellPartner({ kind: 'testReturn', testId, state });
+  #reportReturn({ testId, isOfPartner }: Notice, state: TestReturn['state']): void {
+    if (isOfPartner) this.#options.sendToPartner({ kind: 'testReturn', testId, state });
     else this.onReturn({ testId, state });
   }
 
   #keepNotice(notice: TestNotice, isOfPartner: boolean): void {
-    // One test at a time on each node; the one before is over.
+    // Each node runs one test at a time, so its previous test has ended.
     for (const known of this.#notices.values())
       if (known.isOfPartner === isOfPartner) this.#notices.delete(known.testId);
     if (notice.forMs <= 0) return;
-    const untilMs = this.#options.clock.monotonicMs() + Math.min(notice.forMs, ANSWER_MS_MAX);
+    const untilMs = this.#options.clock.monotonicMs() + Math.min(notice.forMs, ANSWER_TIMEOUT_MS);
     this.#notices.set(notice.testId, { ...notice, untilMs, isOfPartner });
   }
 
@@ -377,7 +395,10 @@ export class TestCalls {
     });
     return {
       isOver: (): boolean => over !== undefined,
-      /** @returns its SDP, or the status that there was instead; 408 for silence */
+      /**
+       * Waits for the answer.
+       * @returns Its SDP, or the failure status; 408 on timeout.
+       */
       answer: async (forMs: number): Promise<string | number> => {
         await this.#until(() => answer !== undefined || over !== undefined, forMs);
         return answer ?? over ?? 408;
@@ -386,12 +407,12 @@ export class TestCalls {
     };
   }
 
-  async #until(isSo: () => boolean, forMs: number): Promise<boolean> {
+  async #until(condition: () => boolean, forMs: number): Promise<boolean> {
     const { clock } = this.#options;
     const endMs = clock.monotonicMs() + forMs;
-    while (!isSo()) {
+    while (!condition()) {
       if (clock.monotonicMs() >= endMs) return false;
-      await clock.sleep(LOOK_EVERY_MS);
+      await clock.sleep(POLL_INTERVAL_MS);
     }
     return true;
   }
@@ -403,7 +424,11 @@ export class TestCalls {
   }
 }
 
-function isOf(notice: TestNotice, { dialled, claimedNumber }: IncomingCall, plan: NumberPlan): boolean {
+function matchesNotice(
+  notice: TestNotice,
+  { dialled, claimedNumber }: IncomingCall,
+  plan: NumberPlan,
+): boolean {
   return (
     normaliseNumber(dialled, plan) === notice.number &&
     normaliseNumber(claimedNumber, plan) === normaliseNumber(notice.callerId, plan)

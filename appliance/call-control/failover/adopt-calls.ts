@@ -1,10 +1,10 @@
 /**
- * Goes on with the calls of a process that is gone: of this node's before, or of the partner, whose service address has
- * come here. What they were is in live state, who of them still is on the line SIP knows.
+ * Adopts the calls of a process that is gone: either this node's previous process, or the partner's after its service
+ * address has moved here. Call state comes from live state; the SIP engine reports which dialogs still exist.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { CallControl } from '../call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
@@ -18,8 +18,11 @@ export interface PastCalls {
 
 export const NO_PAST: PastCalls = { calls: [], entries: new Map() };
 
-/** @throws LIVE_STATE_AWAY */
-export async function readPastCalls(facts: Pick<LiveFactsPort, 'all'>): Promise<PastCalls> {
+/**
+ * Reads all calls and queue entries from live state.
+ * @throws LIVE_STATE_AWAY if live state is unavailable.
+ */
+export async function readPastCalls(facts: Pick<LiveRecordsPort, 'all'>): Promise<PastCalls> {
   const [calls, entries] = await Promise.all([facts.all('call'), facts.all('queueEntry')]);
   return {
     calls: [...calls.values()].flatMap((fact) => readCall(fact) ?? []),
@@ -33,38 +36,52 @@ export async function readPastCalls(facts: Pick<LiveFactsPort, 'all'>): Promise<
 }
 
 export interface AdoptCallsOptions {
-  readonly control: Pick<CallControl, 'expect' | 'expectedLegs' | 'findExpected' | 'goOn' | 'transfers'>;
-  /** Whose service addresses are looked at; default: all. Who is at another waits for its takeover. */
+  readonly control: Pick<
+    CallControl,
+    'expect' | 'expectedLegs' | 'findExpected' | 'resumeExpected' | 'transfers'
+  >;
+  /**
+   * Home node IDs of the service addresses to adopt; defaults to all. Legs on another address wait for the takeover of
+   * that address.
+   */
   readonly homes?: ReadonlySet<string> | undefined;
-  /** Calls that are at the partner now, and may have a party at an address that is here. */
+  /** Calls that are now on the partner but may have a leg on an address that this node holds. */
   readonly moved?: readonly CallState[];
-  /** Legs that came with another address just now, and may be of these calls; those that are found are added. */
+  /**
+   * Legs that have just arrived with another address and may belong to these calls. Newly found legs are added to the
+   * set.
+   */
   readonly alive?: Set<string>;
-  /** Another address is about to come here: a call of this one may have a party there, and the other way round. */
-  readonly isMoreComing?: () => boolean;
-  /** A partner that lives may still bring parties whose dialogs were at its other address. Default: it does. */
-  readonly isPartnerThere?: () => boolean;
-  /** Until then nothing can be done with what is on the line. */
+  /** Whether another address is about to move here. A call on either address may have a leg on the other. */
+  readonly isAnotherTakeoverPending?: () => boolean;
+  /** Whether the partner is up and may still send legs whose dialogs were on its other address. Defaults to true. */
+  readonly isPartnerUp?: () => boolean;
+  /** Dialogs are not adopted until this promise resolves. */
   readonly isReady?: Promise<unknown>;
   readonly signalling: Pick<SignallingPort, 'adoptLegs'>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const ASK_EVERY_MS = 50;
-/** Of a process that comes back: the engine has taken over its dialogs long before (measured: 500 in 86 ms). */
-const LEGS_MS_MAX = 2000;
-/** Nobody is there who could still bring one. The calls of the next address wait for it. */
-const ALONE_MS_MAX = 300;
+const POLL_INTERVAL_MS = 50;
+/**
+ * How long to wait for missing legs. The engine restores its dialogs well within this time (measured: 500 in 86 ms).
+ */
+const MISSING_LEGS_TIMEOUT_MS = 2000;
+/**
+ * Shorter timeout for when no partner can send a missing leg. The calls of the next address wait for this to expire.
+ */
+const NO_PARTNER_TIMEOUT_MS = 300;
 
 /**
- * Waits for the engine for as long as it takes: without it nobody knows who is on the line. While another address is about to
- * come, calls that miss a party are left to its turn, and so are parties that nobody knows.
- * @returns legs that are there
+ * Adopts past calls and resumes them. Waits for the SIP engine indefinitely, because only the engine knows which
+ * dialogs still exist. If another address is about to move here, calls with a missing leg and unknown legs are left for
+ * the takeover of that address.
+ * @returns The IDs of the legs that still exist.
  */
 export async function adoptCalls(past: PastCalls, options: AdoptCallsOptions): Promise<ReadonlySet<string>> {
   const { control, signalling, clock, log, alive = new Set<string>() } = options;
-  const { isPartnerThere = () => true, isMoreComing = () => false } = options;
+  const { isPartnerUp = () => true, isAnotherTakeoverPending = () => false } = options;
   control.expect(past.calls, past.entries);
   await options.isReady;
   let firstAnswerMs: number | undefined;
@@ -74,19 +91,20 @@ export async function adoptCalls(past: PastCalls, options: AdoptCallsOptions): P
         alive.add(legId);
       firstAnswerMs ??= clock.monotonicMs();
       const missed = control.expectedLegs.filter((legId) => !alive.has(legId));
-      for (const legId of await control.transfers.takeStrays(missed)) alive.add(legId);
+      for (const legId of await control.transfers.adoptDetachedLegs(missed)) alive.add(legId);
     } catch (error) {
       log.debug({ err: error }, 'the SIP engine does not say which dialogs are left');
     }
-    const isWhole = control.expectedLegs.every((legId) => alive.has(legId));
+    const hasAllLegs = control.expectedLegs.every((legId) => alive.has(legId));
     const waitedMs = firstAnswerMs === undefined ? 0 : clock.monotonicMs() - firstAnswerMs;
-    const isMore = isMoreComing();
-    const isOver = isMore || isWhole || waitedMs > (isPartnerThere() ? LEGS_MS_MAX : ALONE_MS_MAX);
+    const isMore = isAnotherTakeoverPending();
+    const isOver =
+      isMore || hasAllLegs || waitedMs > (isPartnerUp() ? MISSING_LEGS_TIMEOUT_MS : NO_PARTNER_TIMEOUT_MS);
     const isDone = firstAnswerMs !== undefined && isOver;
-    // One call that misses a party keeps no other waiting.
-    control.goOn(alive, isDone && !isMore, options.moved);
+    // A call with a missing leg must not delay the other calls.
+    control.resumeExpected(alive, isDone && !isMore, options.moved);
     if (isDone) break;
-    await clock.sleep(ASK_EVERY_MS);
+    await clock.sleep(POLL_INTERVAL_MS);
   }
   log.info({ calls: past.calls.length, legs: alive.size }, 'calls go on');
   return alive;

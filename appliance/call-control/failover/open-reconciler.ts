@@ -1,22 +1,28 @@
-/** The reconciler with what it looks at. */
+/** Wires the reconciler to the components that it checks. */
 import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
 import { relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
 import { Reconciler, type ReconcilerOptions } from './reconciler.js';
 import type { DrachtioSignalling } from '../signalling/drachtio-signalling.js';
 import type { Takeover } from './takeover.js';
 
-interface Surroundings
+interface OpenReconcilerOptions
   extends
     Pick<ReconcilerOptions, 'control' | 'media' | 'clock' | 'log'>,
     Pick<RelayRecordsOptions, 'access'> {
   readonly site: Site;
   readonly node: string;
-  readonly signalling: Pick<DrachtioSignalling, 'endStrangers'>;
-  readonly takeover: Pick<Takeover, 'settled' | 'between'>;
+  readonly signalling: Pick<DrachtioSignalling, 'endOrphanedDialogs'>;
+  readonly takeover: Pick<Takeover, 'settled' | 'runExclusive'>;
 }
 
-/** @returns it has to be started */
-export function openReconciler({ site, node, signalling, takeover, ...parts }: Surroundings): Reconciler {
+/** Creates the reconciler without starting it. */
+export function openReconciler({
+  site,
+  node,
+  signalling,
+  takeover,
+  ...parts
+}: OpenReconcilerOptions): Reconciler {
   const database = relayDatabaseOf(site, node);
   const relayRecords = new RelayRecords({
     ...parts,
@@ -29,6 +35,6 @@ export function openReconciler({ site, node, signalling, takeover, ...parts }: S
     ...parts,
     relayRecords,
     settled: () => takeover.settled,
-    endStrangers: () => takeover.between(() => signalling.endStrangers()),
+    endOrphanedDialogs: () => takeover.runExclusive(() => signalling.endOrphanedDialogs()),
   });
 }

@@ -1,9 +1,9 @@
 /**
- * Looks again and again whether what is there is what should be, and puts it right: calls of the relay, the partner's copies
- * of them, dialogs, seats. Nothing of this is on the path of a call; what it finds is the remainder of deaths, cut links
- * and lost messages. What came of the last look is what the panel shows.
+ * Periodically compares actual and expected state and repairs the differences: rtpengine sessions, their replicas on
+ * the partner, dialogs and seats. It is not on the call path; it cleans up after node failures, partitions and lost
+ * messages. The panel shows the result of the last check.
  *
- * Never: ends anything that was wrong at one look only, or before the calls of the process before this one go on.
+ * It never ends anything on the basis of a single check, or before the previous process's calls have resumed.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -11,53 +11,64 @@ import type { RelayRecords } from '../../../cluster/live-state/relay-records.js'
 import type { CallControl } from '../call-control.js';
 import type { MediaPort } from '../ports/media-port.js';
 import {
-  findOutlived,
-  findUncopied,
+  findStaleReplicas,
+  findUnreplicated,
   findUnknown,
-  NO_DOUBTS,
-  type MediaDoubts,
+  NO_MISMATCHES,
+  type MediaMismatches,
   type Repairs,
 } from './model/decide-media-repairs.js';
 import type { RelaySessions } from '../media/model/relay-sessions.js';
-import type { CopiesMessage } from '../replication/partner-messages.js';
+import type { ReplicaMessage } from '../replication/partner-messages.js';
 
-/** - relay: calls there that nobody has. - copies: calls of ours that the partner's relay did not hold, or held too long.
- * - dialogs: SIP dialogs that nobody has. - seats: call-takers who are ready, and whose phone is not registered. */
+/**
+ * What is checked.
+ *
+ * - relay: rtpengine sessions that belong to no call.
+ * - copies: local calls that the partner's rtpengine has no replica of, and stale replicas.
+ * - dialogs: SIP dialogs that belong to no call.
+ * - seats: agents who are ready but whose phone is not registered.
+ */
 export type Reconciled = 'relay' | 'copies' | 'dialogs' | 'seats';
 
 export interface Finding {
   readonly what: Reconciled;
-  /** Of the last look. */
+  /** Mismatches found by the last check. */
   readonly wrong: number;
-  /** Since the start. */
+  /** Repairs since the process started. */
   readonly repaired: number;
-  /** Undefined: not looked yet, or it could not be looked. */
+  /** Time of the last successful check; undefined if there has been none. */
   readonly atWallMs: number | undefined;
 }
 
 export interface ReconcilerOptions {
   readonly control: Pick<CallControl, 'calls' | 'partner' | 'seats'>;
-  readonly media: Pick<MediaPort, 'close' | 'findLost' | 'giveBack' | 'writeDown'> & {
+  readonly media: Pick<MediaPort, 'close' | 'findLost' | 'giveBack' | 'persistCall'> & {
     readonly openCalls: ReadonlySet<string>;
     sessions(): Promise<RelaySessions>;
   };
-  /** Ends SIP dialogs that nobody has. @returns how many there were */
-  readonly endStrangers: () => Promise<number>;
-  readonly relayRecords: Pick<RelayRecords, 'tellAgain' | 'close'>;
-  /** Calls of earlier processes and of the partner go on, as far as they were to be taken over. */
+  /**
+   * Ends orphaned SIP dialogs.
+   * @returns How many there were.
+   */
+  readonly endOrphanedDialogs: () => Promise<number>;
+  readonly relayRecords: Pick<RelayRecords, 'renotify' | 'close'>;
+  /** Resolves when all calls to be adopted from a previous process or the partner have resumed. */
   readonly settled: () => Promise<unknown>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** A zombie takes ports; a call without a copy is lost with this node. Neither hurts within seconds. */
-const LOOK_EVERY_MS = 10_000;
-/** The partner may need a node that has just come back before its first look. */
-const SOON_MS = 1000;
-const LINK_MS_MAX = 3000;
-const LINK_LOOK_MS = 100;
-/** The link drops a partner that has died at the fourth beat in which nothing was heard (node-link.ts). */
-const LOOKS_AFTER_DEATH = 6;
+/**
+ * An orphaned session occupies ports, and an unreplicated call is lost if this node fails. Both can wait a few seconds.
+ */
+const POLL_INTERVAL_MS = 10_000;
+/** The partner may need a node that has just returned before the first regular check. */
+const STARTUP_POLL_MS = 1000;
+const LINK_TIMEOUT_MS = 3000;
+const LINK_POLL_INTERVAL_MS = 100;
+/** The link drops a failed partner after four missed heartbeats (node-link.ts). */
+const FAILURE_DETECTION_POLLS = 6;
 
 export class Reconciler {
   readonly #options: ReconcilerOptions;
@@ -67,10 +78,10 @@ export class Reconciler {
       { what, wrong: 0, repaired: 0, atWallMs: undefined },
     ]),
   );
-  #doubts: MediaDoubts = NO_DOUBTS;
-  /** Before that, calls that go on may not be known yet. */
+  #mismatches: MediaMismatches = NO_MISMATCHES;
+  /** Until this is true, some active calls may not be known yet. */
   #isSettled = false;
-  #areCopiesTold = false;
+  #areReplicasReported = false;
   #isStopped = false;
   #timer: Timer | undefined;
 
@@ -82,40 +93,43 @@ export class Reconciler {
     return [...this.#findings.values()];
   }
 
-  /** The partner has heard which copies the relay has, and has told it of the others. */
-  get areCopiesTold(): boolean {
-    return this.#areCopiesTold;
+  /** Whether the partner has received the list of local replicas and has published the missing ones. */
+  get areReplicasReported(): boolean {
+    return this.#areReplicasReported;
   }
 
   start(): void {
-    void this.#tellSoon();
-    this.#lookAgain();
+    void this.#reportReplicasAtStartup();
+    this.#scheduleCheck();
   }
 
-  #lookAgain(): void {
-    this.#timer = this.#options.clock.schedule(LOOK_EVERY_MS, () => void this.#look());
+  #scheduleCheck(): void {
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#check());
   }
 
-  /** A relay that starts reads what is written down, and hears of nothing that is written meanwhile. */
-  async #tellSoon(): Promise<void> {
+  /**
+   * Reports the replicas soon after start-up. A starting rtpengine loads the saved calls but misses any written while
+   * it loads.
+   */
+  async #reportReplicasAtStartup(): Promise<void> {
     const { control, settled, clock } = this.#options;
-    for (let waitedMs = 0; waitedMs < LOOK_EVERY_MS && !this.#isStopped; waitedMs += SOON_MS) {
-      await clock.sleep(SOON_MS);
+    for (let waitedMs = 0; waitedMs < POLL_INTERVAL_MS && !this.#isStopped; waitedMs += STARTUP_POLL_MS) {
+      await clock.sleep(STARTUP_POLL_MS);
       await settled();
       this.#isSettled = true;
-      if (!control.partner.isSynced || this.#areCopiesTold) continue;
+      if (!control.partner.isSynced || this.#areReplicasReported) continue;
       await this.#try('copies', async () => {
-        this.#tellCopies(await this.#options.media.sessions());
+        this.#reportReplicas(await this.#options.media.sessions());
         return { wrong: 0, repaired: 0 };
       });
     }
   }
 
-  #tellCopies({ copies, own }: RelaySessions): void {
+  #reportReplicas({ copies, own }: RelaySessions): void {
     const { control, media } = this.#options;
-    // What a takeover has made ours of the partner's calls (ADR 42) is a copy all the same.
+    // A partner's call that a takeover turned into a local session (ADR 42) still counts as a replica.
     const held = [...copies, ...own.filter((id) => !media.openCalls.has(id))];
-    if (control.partner.isSynced) control.partner.tell({ kind: 'copies', mediaCallIds: held });
+    if (control.partner.isSynced) control.partner.send({ kind: 'copies', mediaCallIds: held });
   }
 
   stop(): void {
@@ -125,50 +139,57 @@ export class Reconciler {
   }
 
   /**
-   * A takeover has made every copy that the relay had a call of its own (ADR 42). Those of calls that are still at a partner that
-   * lives would hear of nothing any more, such as who has joined them: they become copies again, one after the other.
-   * Those of one that has died are about to come here with its other address. Never rejects.
+   * Turns sessions back into replicas, one at a time. A takeover makes rtpengine own all its replicas (ADR 42), so
+   * those of calls that are still on a live partner would miss updates such as a new party. The calls of a failed
+   * partner are left alone, because they are about to arrive with its other address. Never rejects.
    */
   async shed(): Promise<void> {
     const { control, media, settled, clock } = this.#options;
-    // One after the other, as the link beats: on a busy machine both are late.
-    for (let looks = 0; looks < LOOKS_AFTER_DEATH; looks += 1) await clock.sleep(LINK_LOOK_MS);
-    // After a power-on the link comes up a moment later.
-    for (let waitedMs = 0; !control.partner.isUp && waitedMs < LINK_MS_MAX; waitedMs += LINK_LOOK_MS)
-      await clock.sleep(LINK_LOOK_MS);
+    // Sleep in steps like the link's heartbeat, so that both are delayed equally on a busy machine.
+    for (let polls = 0; polls < FAILURE_DETECTION_POLLS; polls += 1) await clock.sleep(LINK_POLL_INTERVAL_MS);
+    // After a power-on the link takes a moment to come up.
+    for (
+      let waitedMs = 0;
+      !control.partner.isUp && waitedMs < LINK_TIMEOUT_MS;
+      waitedMs += LINK_POLL_INTERVAL_MS
+    )
+      await clock.sleep(LINK_POLL_INTERVAL_MS);
     await this.#try('relay', async () => {
       const { own } = await media.sessions();
       for (const id of own) {
         await settled();
-        // Then they are about to come here.
+        // If the partner is down, its calls are about to move here.
         if (!control.partner.isUp) break;
         if (!media.openCalls.has(id) && !(await media.giveBack(id)))
-          control.partner.tell({ kind: 'copiesWanted', mediaCallIds: [id] });
+          control.partner.send({ kind: 'copiesWanted', mediaCallIds: [id] });
       }
-      control.partner.tell({ kind: 'copiesWanted', mediaCallIds: [] });
+      control.partner.send({ kind: 'copiesWanted', mediaCallIds: [] });
       return { wrong: 0, repaired: 0 };
     });
   }
 
-  /** What the partner's relay holds or wants of our calls, or what it says of our copies. Never rejects. */
-  async onPartner(message: CopiesMessage): Promise<void> {
+  /**
+   * Handles the partner's messages about replicas of local calls and about local replicas of its calls. Never rejects.
+   */
+  async onPartner(message: ReplicaMessage): Promise<void> {
     const { media, control, relayRecords } = this.#options;
     const { mediaCallIds } = message;
     if (message.kind === 'copiesWanted') {
       const due = mediaCallIds.filter((id) => media.openCalls.has(id));
-      await this.#try('copies', async () => ({ wrong: 0, repaired: await relayRecords.tellAgain(due) }));
-      // The partner has just let its own go: a copy of a call in which nobody says anything may have gone with it.
+      await this.#try('copies', async () => ({ wrong: 0, repaired: await relayRecords.renotify(due) }));
+      // The partner has just deleted its sessions, which may also have deleted the local session of a call without
+      // media.
       await media.findLost();
       return;
     }
     if (!this.#isSettled) return;
     if (message.kind === 'copiesOver') {
-      this.#areCopiesTold = true;
+      this.#areReplicasReported = true;
       await this.#try('copies', async () =>
-        // A call that came here, and in which nobody has said anything since, still counts as a copy.
+        // A call that moved here and has had no media since is still listed as a replica.
         this.#drop(
-          findOutlived(
-            this.#doubts,
+          findStaleReplicas(
+            this.#mismatches,
             mediaCallIds.filter((id) => !media.openCalls.has(id)),
             await media.sessions(),
           ),
@@ -177,37 +198,37 @@ export class Reconciler {
       return;
     }
     const open = media.openCalls;
-    const areTold = await this.#try('copies', async () => {
-      const { doubts, due } = findUncopied(this.#doubts, mediaCallIds, open);
-      this.#doubts = doubts;
-      // A copy that is only on its way is none the worse for it.
-      if (doubts.uncopied.size > 0) await relayRecords.tellAgain([...doubts.uncopied]);
-      // Of a call that has no record yet there is nothing to tell.
+    const isRepublished = await this.#try('copies', async () => {
+      const { doubts, due } = findUnreplicated(this.#mismatches, mediaCallIds, open);
+      this.#mismatches = doubts;
+      // Republishing is harmless if the replica is merely in transit.
+      if (doubts.uncopied.size > 0) await relayRecords.renotify([...doubts.uncopied]);
+      // A call that has no record yet must be saved before it can be published.
       for (const { mediaCallId } of control.calls)
-        if (due.includes(mediaCallId)) await media.writeDown(mediaCallId);
+        if (due.includes(mediaCallId)) await media.persistCall(mediaCallId);
       return { wrong: due.length, repaired: due.length };
     });
-    // Last: from then on the partner may be given our calls.
-    if (areTold)
-      control.partner.tell({ kind: 'copiesOver', mediaCallIds: mediaCallIds.filter((id) => !open.has(id)) });
+    // Send this last, because the partner may be given our calls from then on.
+    if (isRepublished)
+      control.partner.send({ kind: 'copiesOver', mediaCallIds: mediaCallIds.filter((id) => !open.has(id)) });
   }
 
-  async #look(): Promise<void> {
-    const { control, media, endStrangers, settled } = this.#options;
+  async #check(): Promise<void> {
+    const { control, media, endOrphanedDialogs, settled } = this.#options;
     await settled();
     this.#isSettled = true;
     await this.#try('relay', async () => {
       const sessions = await media.sessions();
-      this.#tellCopies(sessions);
-      const repairs = findUnknown(this.#doubts, sessions, media.openCalls);
+      this.#reportReplicas(sessions);
+      const repairs = findUnknown(this.#mismatches, sessions, media.openCalls);
       const found = await this.#drop(repairs);
-      // Among them are copies of the partner's calls that a takeover has made ours (ADR 42): now they are nobody's.
-      if (repairs.due.length > 0) control.partner.tell({ kind: 'copiesWanted', mediaCallIds: repairs.due });
+      // Some of these were replicas that a takeover turned into local sessions (ADR 42); they must be published again.
+      if (repairs.due.length > 0) control.partner.send({ kind: 'copiesWanted', mediaCallIds: repairs.due });
       return found;
     });
     await this.#try('dialogs', async () => {
-      const strangers = await endStrangers();
-      return { wrong: strangers, repaired: strangers };
+      const orphans = await endOrphanedDialogs();
+      return { wrong: orphans, repaired: orphans };
     });
     await this.#try('seats', () => {
       const silent = control.seats
@@ -215,18 +236,21 @@ export class Reconciler {
         .filter(({ state, isReachable }) => state === 'ready' && !isReachable);
       return Promise.resolve({ wrong: silent.length, repaired: 0 });
     });
-    if (!this.#isStopped) this.#lookAgain();
+    if (!this.#isStopped) this.#scheduleCheck();
   }
 
   async #drop({ doubts, due }: Repairs): Promise<{ readonly wrong: number; readonly repaired: number }> {
-    this.#doubts = doubts;
+    this.#mismatches = doubts;
     const { media } = this.#options;
-    // A call of the partner may have come here since it was looked.
+    // A call may have moved here from the partner since the check.
     for (const mediaCallId of due) if (!media.openCalls.has(mediaCallId)) await media.close(mediaCallId);
     return { wrong: due.length, repaired: due.length };
   }
 
-  /** A part that is ill is looked at again the next time; whoever is ill says so himself. @returns whether it was done */
+  /**
+   * Runs one check. A failing component is retried next time and reports its own error.
+   * @returns Whether the check succeeded.
+   */
   async #try(
     what: Reconciled,
     act: () => Promise<{ readonly wrong: number; readonly repaired: number }>,

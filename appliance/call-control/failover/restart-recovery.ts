@@ -1,71 +1,80 @@
-/** What the process before this one has left in the live state of its node: taken up, or closed. */
+/** Restart recovery: resumes or closes what the previous process left in this node's live state. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
-import type { OutboxCallRecords } from '../../../cluster/store/cdr/outbox-cdrs.js';
-import type { RedisLiveFacts } from '../../../cluster/live-state/redis-live-records.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
+import type { RedisLiveRecords } from '../../../cluster/live-state/redis-live-records.js';
 import { adoptCalls, readPastCalls, type PastCalls } from './adopt-calls.js';
 import type { CallControl } from '../call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { readPinAttempts, readSeat } from '../replication/model/decode-live-records.js';
-import type { Taken, Takeover } from './takeover.js';
+import type { TakeoverRecord, Takeover } from './takeover.js';
 import type { DrachtioSignalling } from '../signalling/drachtio-signalling.js';
 
-const LOOK_EVERY_MS = 200;
-const PARTNER_MS_MAX = 2000;
-/** Whether an address is here is known by then. */
-const OUTDATED_MS = 5000;
-/** Live state that has ended with this process, for want of memory, is back within a second. New calls wait no longer. */
-const LIVE_STATE_MS_MAX = 1500;
+const POLL_INTERVAL_MS = 200;
+const PARTNER_SYNC_TIMEOUT_MS = 2000;
+/** By this time it is known which addresses this node holds. */
+const OUTDATED_CLEANUP_DELAY_MS = 5000;
+/**
+ * If live state was killed together with this process for lack of memory, it is back within a second. New calls wait no
+ * longer than this.
+ */
+const LIVE_STATE_TIMEOUT_MS = 1500;
 
 export interface LeftCalls extends PastCalls {
-  /** What the partner has had since: what it says of that counts, here it is history. */
+  /** Calls that the partner has held in the meantime. Its state is authoritative and the local records are stale. */
   readonly outdated: PastCalls;
-  /** Whose service addresses it had, and still has; undefined: nobody says who has them. */
+  /** Home node IDs of the addresses that this node has held throughout; undefined if ownership is unknown. */
   readonly homes: ReadonlySet<string> | undefined;
 }
 
 export interface RestoreOptions {
   readonly node: string;
-  readonly facts: Pick<LiveFactsPort, 'all'>;
+  readonly facts: Pick<LiveRecordsPort, 'all'>;
   readonly control: CallControl;
-  /** Who has which service address now. @throws LIVE_STATE_AWAY */
+  /**
+   * Reads the current holder of each service address.
+   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   */
   readonly holdings: () => Promise<readonly Holding[]>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 /**
- * An address that the partner had in between comes back two generations later. One that was let go and had by nobody is here
- * again in the next (takeover.ts).
+ * Whether the partner has held the address since the previous process. Such an address returns two generations later;
+ * one that was released and held by neither node returns in the next generation (takeover.ts).
  */
 function hasBeenAway(home: string, node: string, holdings: readonly Holding[], taken: unknown): boolean {
-  const known = (taken as Taken | undefined)?.generation;
+  const known = (taken as TakeoverRecord | undefined)?.generation;
   const now = holdings.find((one) => one.home === home);
   if (now === undefined) return false;
-  // The process before has died while it took over the first calls that came here: that is to be done once more.
+  // The previous process crashed during its first takeover of this address, so the takeover must be repeated.
   if (known === undefined) return now.generation > 1;
   return now.holder !== node || (now.ownedFrom ?? now.generation) > known + 1;
 }
 
-/** The partner may ask who is busy before SIP has said who is on the line: free seats would be rung while people talk there. */
+/**
+ * Marks the call's seats busy. The partner may query them before the engine has confirmed the dialogs and would ring
+ * agents who are talking.
+ */
 function occupySeats({ seats }: CallControl, { callId, name, caller, other, joining }: CallState): void {
-  // Without an answer his INVITE comes again, perhaps as another call.
+  // An unanswered INVITE is redelivered, possibly as a different call.
   if (name === 'ended' || !caller.isAnswered) return;
   for (const leg of [caller, other, joining?.leg])
     if (leg?.party.kind === 'seat') seats.callBegan(leg.party.seatId, callId);
 }
 
 /**
- * Registrations and logins of the process before. Live state that is away is waited for, however long: nobody else knows
- * whose the dialogs are that SIP still has, and they talk on meanwhile. Never rejects.
- * @returns its calls, which go on when SIP is there
+ * Restores the previous process's registrations and logins. Waits indefinitely for live state, because nothing else
+ * maps the remaining dialogs to calls; those calls stay connected meanwhile. Never rejects.
+ * @returns The previous process's calls, to be resumed once the SIP engine is connected.
  */
-export async function restoreFacts(options: RestoreOptions): Promise<LeftCalls> {
+export async function restoreLiveState(options: RestoreOptions): Promise<LeftCalls> {
   const { node, facts, control, clock, log } = options;
-  for (let isTold = false; ; isTold = true) {
+  for (let hasLogged = false; ; hasLogged = true) {
     try {
       const [seats, pins, drained, taken, { calls, entries }, holdings] = await Promise.all([
         facts.all('seat'),
@@ -75,7 +84,7 @@ export async function restoreFacts(options: RestoreOptions): Promise<LeftCalls> 
         readPastCalls(facts),
         options.holdings(),
       ]);
-      control.seats.together(() => {
+      control.seats.batch(() => {
         for (const [seatId, fact] of seats) control.seats.restore(seatId, readSeat(seatId, fact));
       });
       for (const [id, fact] of pins) control.seats.pins.learn(id, readPinAttempts(fact));
@@ -84,7 +93,7 @@ export async function restoreFacts(options: RestoreOptions): Promise<LeftCalls> 
       for (const call of calls) if (!isAway(call.home)) occupySeats(control, call);
       const homes = holdings.filter(({ home, holder }) => holder === node && !isAway(home));
       const gone = new Set(calls.filter(({ home }) => isAway(home)).map(({ callId }) => callId));
-      // A place that is kept for a call back belongs to no call.
+      // A callback request belongs to no call.
       const isOutdated = ([id, { callback }]: readonly [string, QueueEntry]): boolean =>
         callback === undefined ? gone.has(id) : isAway(callback.home);
       return {
@@ -98,52 +107,54 @@ export async function restoreFacts(options: RestoreOptions): Promise<LeftCalls> 
       };
     } catch (error) {
       const text = 'live state is away: until it is back nothing can be done with the calls of before';
-      if (!isTold) log.warn({ err: error }, text);
-      await clock.sleep(LOOK_EVERY_MS);
+      if (!hasLogged) log.warn({ err: error }, text);
+      await clock.sleep(POLL_INTERVAL_MS);
     }
   }
 }
 
-export interface TakeUpOptions extends RestoreOptions {
-  readonly facts: Pick<RedisLiveFacts, 'all' | 'holdUntil'>;
+export interface RestartRecoveryOptions extends RestoreOptions {
+  readonly facts: Pick<RedisLiveRecords, 'all' | 'holdUntil'>;
   readonly signalling: Pick<DrachtioSignalling, 'start' | 'adoptLegs'>;
   readonly partner: { start(): void } | undefined;
 }
 
 /**
- * Begins to take calls, and goes on with those of before as soon as live state says what they were. The partner is there from the
- * beginning: its seats ring for emergencies while nobody knows who is logged in here.
+ * Starts accepting calls and resumes the previous process's calls as soon as live state has been read. The partner link
+ * starts without waiting for that, so that the partner's seats can ring for emergencies while local logins are unknown.
  */
-export async function takeUpPast(options: TakeUpOptions): Promise<Pick<Inheritance, 'past' | 'adopted'>> {
+export async function recoverAfterRestart(
+  options: RestartRecoveryOptions,
+): Promise<Pick<RestartRecoveryParts, 'past' | 'adopted'>> {
   const { facts, control, signalling, partner, clock, log } = options;
-  const past = restoreFacts(options);
+  const past = restoreLiveState(options);
   facts.holdUntil(past);
-  await Promise.race([past, clock.sleep(LIVE_STATE_MS_MAX)]);
+  await Promise.race([past, clock.sleep(LIVE_STATE_TIMEOUT_MS)]);
   partner?.start();
   signalling.start(control);
   const adopted = past.then(async (known) => {
-    // When it was late, the partner has heard that nobody is logged in here.
-    control.partner.tellAll();
+    // If live state was late, the partner was informed that no agent is logged in here.
+    control.partner.publishAll();
     const { homes, outdated, calls } = known;
     await adoptCalls(known, { control, signalling, clock, log, homes, moved: outdated.calls });
-    // The process before may have died between the phone's answer to fresh keys and its note of them.
+    // The previous process may have crashed after a phone answered an SRTP rekey but before that was recorded.
     void control.rekey(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
   });
   return { past, adopted };
 }
 
-export interface Inheritance {
+export interface RestartRecoveryParts {
   readonly past: Promise<LeftCalls>;
-  /** Its calls go on. */
+  /** Resolves when the previous process's calls have resumed. */
   readonly adopted: Promise<unknown>;
   readonly control: CallControl;
-  readonly takeover: Pick<Takeover, 'untilLeft'>;
-  readonly facts: Pick<LiveFactsPort, 'remove'>;
-  readonly records: Pick<OutboxCallRecords, 'closeOrphans' | 'leave'>;
+  readonly takeover: Pick<Takeover, 'untilHandedOff'>;
+  readonly facts: Pick<LiveRecordsPort, 'remove'>;
+  readonly records: Pick<OutboxCdrs, 'closeOrphans' | 'leave'>;
   readonly clock: Clock;
 }
 
-/** What is left over of the process before is closed. */
+/** Closes whatever the previous process left that could not be resumed. */
 export async function closeLeftOver({
   past,
   adopted,
@@ -152,27 +163,28 @@ export async function closeLeftOver({
   facts,
   records,
   clock,
-}: Inheritance): Promise<void> {
+}: RestartRecoveryParts): Promise<void> {
   const { calls, entries, outdated } = await past;
   await adopted;
   const live = new Set(control.calls.map(({ callId }) => callId));
   for (const { callId } of calls) if (!live.has(callId)) facts.remove('call', callId);
-  // The queue knows the partner's callers too, who have their places there.
-  const hasPlace = (id: string): boolean => control.queue.entries[id]?.mediaNode === control.queue.node;
-  for (const id of entries.keys()) if (!hasPlace(id)) facts.remove('queueEntry', id);
-  // Whoever has those writes their records: the process after this one would close what the partner has ended.
+  // The ACD also holds the partner's entries, which the partner stores itself.
+  const hasLocalEntry = (id: string): boolean => control.queue.entries[id]?.mediaNode === control.queue.node;
+  for (const id of entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
+  // The node that holds these calls writes their CDRs. Otherwise the next process would close calls that the partner
+  // has already ended.
   for (const { callId } of outdated.calls) if (!live.has(callId)) records.leave(callId);
   records.closeOrphans('processDied', live);
-  // Seats may be in calls of the partner, which tells them when the link is up.
-  const untilMs = clock.monotonicMs() + PARTNER_MS_MAX;
-  while (!control.partner.isSynced && clock.monotonicMs() < untilMs) await clock.sleep(LOOK_EVERY_MS);
+  // Seats may be in the partner's calls, which it reports once the link is up.
+  const untilMs = clock.monotonicMs() + PARTNER_SYNC_TIMEOUT_MS;
+  while (!control.partner.isSynced && clock.monotonicMs() < untilMs) await clock.sleep(POLL_INTERVAL_MS);
   control.settleSeats();
-  // Until the partner has taken them over they are all that there is of them.
-  await clock.sleep(OUTDATED_MS);
+  // Until the partner has taken these calls over, the local records are the only ones.
+  await clock.sleep(OUTDATED_CLEANUP_DELAY_MS);
   const homes = new Set(outdated.calls.map(({ home }) => home));
   for (const { callback } of outdated.entries.values()) if (callback !== undefined) homes.add(callback.home);
-  for (const home of homes) await takeover.untilLeft(home);
+  for (const home of homes) await takeover.untilHandedOff(home);
   const isHere = new Set(control.calls.map(({ callId }) => callId));
   for (const { callId } of outdated.calls) if (!isHere.has(callId)) facts.remove('call', callId);
-  for (const id of outdated.entries.keys()) if (!hasPlace(id)) facts.remove('queueEntry', id);
+  for (const id of outdated.entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
 }

@@ -1,45 +1,45 @@
 /**
- * Calls move with the service address that they came to (continuity rules 2, 3, 9 and 11): whoever has got it goes on
- * with them, whoever has lost it lets them go. Looks at levels: told again and again who holds which address in which
- * generation, it takes over once in each.
+ * Moves calls with the service address on which they arrived (continuity rules 2, 3, 9 and 11): the new holder resumes
+ * them and the old one hands them off. Level-triggered: it is repeatedly given the holder and generation of each
+ * address, and takes over once per generation.
  *
- * Order: the node service has raised the generation before anybody hears of it. Then, at the same time: the engine
- * imports the dialogs, the relay makes the partner's media its own (which it relays already), the partner's calls, places
- * and seats are read from the local replica. Then the calls go on, and stand in this node's own live state.
+ * The node service raises the generation first. Then, concurrently, the engine imports the dialogs, rtpengine takes
+ * ownership of the partner's media (which it is already relaying), and the partner's calls, queue entries and seats are
+ * read from the local replica. Finally the calls resume and are written to this node's own live state.
  */
 import { callRpc } from '../../../cluster/base/local-rpc.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { IdentityJournalPort } from '../../../cluster/store/identity/identity-port.js';
 import { adoptCalls, NO_PAST, readPastCalls, type PastCalls } from './adopt-calls.js';
 import type { CallControl } from '../call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
-import type { CopiedCounters } from '../replication/srtp-counter-sync.js';
+import type { SrtpCounterSync } from '../replication/srtp-counter-sync.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { readSeat } from '../replication/model/decode-live-records.js';
-import { auditTakeover, type TakeoverNote } from './model/takeover-report.js';
+import { auditTakeover, type TakeoverReport } from './model/takeover-report.js';
 
-/** What is asked of the SIP engine beside its calls; each rejects when it cannot be done. */
+/** The SIP engine's takeover commands. Each rejects on failure. */
 export interface EnginePort {
   /**
-   * Makes the dialogs of the address its own.
-   * @param isUntaken the partner had not taken over yet what was let go here
+   * Makes the engine own the dialogs of an address.
+   * @param isUntaken Whether the partner had not yet taken over the dialogs that this node handed off.
    */
   takeOver(home: string, generation: number, isUntaken: boolean): Promise<unknown>;
-  /** The partner has the address in this generation, and is about to take them over. */
+  /** Releases the dialogs, because the partner holds the address in this generation and is about to take them over. */
   letGo(home: string, generation: number): Promise<unknown>;
-  /** It has. */
+  /** Deletes the released dialogs once the partner has taken them over. */
   forgetLeft(home: string, generation: number): Promise<unknown>;
 }
 
 export interface TakeoverOptions {
   readonly node: string;
-  /** With which it shares the addresses; undefined: there is none. */
+  /** The node that shares the addresses with this one, if any. */
   readonly partner: string | undefined;
   readonly control: Pick<
     CallControl,
@@ -48,9 +48,9 @@ export interface TakeoverOptions {
     | 'expect'
     | 'expectedLegs'
     | 'findExpected'
-    | 'goOn'
+    | 'resumeExpected'
     | 'holdSeats'
-    | 'letGo'
+    | 'handOff'
     | 'partner'
     | 'rekey'
     | 'releaseSeats'
@@ -60,60 +60,63 @@ export interface TakeoverOptions {
   >;
   readonly signalling: Pick<SignallingPort, 'adoptLegs'>;
   readonly media: Pick<MediaPort, 'findLost' | 'takeOver'>;
-  /** Of encrypted calls: whether they can go on as they are. */
-  readonly counters: Pick<CopiedCounters, 'compare'>;
-  /** Of this node. */
-  readonly facts: Pick<LiveFactsPort, 'put' | 'all'>;
-  /** The local replica of the partner's; undefined: there is none. */
-  readonly partnerFacts: Pick<LiveFactsPort, 'all'> | undefined;
+  /** Checks whether encrypted calls can continue without a rekey. */
+  readonly counters: Pick<SrtpCounterSync, 'compare'>;
+  /** This node's own live state. */
+  readonly facts: Pick<LiveRecordsPort, 'put' | 'all'>;
+  /** The local replica of the partner's live state; undefined if there is no partner. */
+  readonly partnerRecords: Pick<LiveRecordsPort, 'all'> | undefined;
   readonly engine: EnginePort;
-  /** Of this node: no store is needed. */
+  /** This node's journal, which works without the store. */
   readonly journal: Pick<IdentityJournalPort, 'audit'>;
-  /** The calls of an address are here, with all copies that the relay had. */
+  /** Called when an address's calls have been taken over. rtpengine then owns all its former replicas. */
   readonly onTaken: () => void;
-  /** Nothing is taken over until the calls of the process before this one go on. */
+  /** No takeover starts until the previous process's calls have resumed. */
   readonly before: Promise<unknown>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** By home, in live state. */
-export interface Taken {
+/** The takeover record in live state, keyed by home node ID. */
+export interface TakeoverRecord {
   readonly generation: number;
-  /** Of the last time it came from the partner. */
-  readonly note?: TakeoverNote;
+  /** The report of the last takeover from the partner. */
+  readonly note?: TakeoverReport;
 }
 
 interface Arrived {
-  /** undefined: none of them has been taken over. */
+  /** The calls taken over; undefined if no address has been. */
   readonly calls?: readonly CallState[];
-  /** Legs that SIP has. */
+  /** The legs that the SIP engine has confirmed. */
   readonly alive: Set<string>;
 }
 
-const ENGINE_MS_MAX = 3000;
-const AGAIN_MS = 100;
-const PARTNER_SAYS_MS = 1000;
-/** It answers in milliseconds. */
-const RELAY_MS_MAX = 300;
-/** For so long engine and call control still have what they have let go, whatever the partner says. */
-const LEFT_MS = 5000;
-/** And for so long when it does not say that it goes on with it: its call control may just be starting. */
-const LEFT_MS_MAX = 10_000;
-const ASK_TAKEN_EVERY_MS = 1000;
-/** Between partners; with more, their addresses are not moved by plan. */
-const CLOCKS_APART_MS = 2000;
-/** Twice the time for which changes are gathered (redis-live-records.ts, redis-continuity.ts). */
+const ENGINE_TIMEOUT_MS = 3000;
+const RETRY_MS = 100;
+const PARTNER_RESYNC_WAIT_MS = 1000;
+/** A healthy rtpengine responds in milliseconds. */
+const RELAY_TIMEOUT_MS = 300;
+/** The engine and call control keep handed-off state for at least this long, whatever the partner reports. */
+const HANDOFF_RETENTION_MS = 5000;
+/**
+ * They keep it for up to this long if the partner does not confirm the takeover, because its call control may be
+ * starting.
+ */
+const HANDOFF_RETENTION_MS_MAX = 10_000;
+const HANDOFF_POLL_INTERVAL_MS = 1000;
+/** Maximum clock difference between partners; with more, planned moves are refused. */
+const CLOCK_SKEW_MS_MAX = 2000;
+/** Twice the interval for which writes are batched (redis-live-facts.ts, redis-continuity.ts). */
 const PARTNER_WRITES_MS = 10;
 
-/** He was on the line when his node died, and is not any more: nobody has seen him hang up. */
+/** Whether the caller was connected when the node failed and has since disappeared without a BYE. */
 function isLost({ caller, name }: CallState, alive: ReadonlySet<string>): boolean {
   return caller.isAnswered && name !== 'ended' && !alive.has(caller.legId);
 }
 
 export function openEnginePort(path: string, clock: Clock): EnginePort {
   const ask = (method: string, params: Readonly<Record<string, unknown>>): Promise<unknown> =>
-    callRpc({ path, method, params, deadlineMs: ENGINE_MS_MAX, clock });
+    callRpc({ path, method, params, deadlineMs: ENGINE_TIMEOUT_MS, clock });
   return {
     takeOver: (addressId, generation, isUntaken) => ask('takeOver', { addressId, generation, isUntaken }),
     letGo: (addressId, generation) => ask('letGo', { addressId, generation }),
@@ -123,62 +126,65 @@ export function openEnginePort(path: string, clock: Clock): EnginePort {
 
 export class Takeover {
   readonly #options: TakeoverOptions;
-  /** By home: the generation in which it was taken over. */
+  /** The generation in which each address was taken over, keyed by home node ID. */
   readonly #taken = new Map<string, number>();
-  /** By home: the last generation in which all of its calls were here. */
-  readonly #whole = new Map<string, number>();
-  readonly #notes = new Map<string, TakeoverNote>();
-  /** By home: when its address went to the partner. */
+  /** The last generation in which all of an address's calls were here, keyed by home node ID. */
+  readonly #completed = new Map<string, number>();
+  readonly #notes = new Map<string, TakeoverReport>();
+  /** When each address moved to the partner, keyed by home node ID. */
   readonly #leftMs = new Map<string, number>();
-  /** By home: until what was let go last may be forgotten. */
+  /** Resolves when the last handed-off state may be deleted, keyed by home node ID. */
   readonly #leaving = new Map<string, Promise<void>>();
-  /** By home: whether the address is here. Unknown at first: the process before may have had its calls. */
+  /**
+   * Whether this node holds each address, keyed by home node ID. Unknown at first, because the previous process may
+   * have had its calls.
+   */
   readonly #isHere = new Map<string, boolean>();
-  /** One after the other: SIP gives each dialog once, to whoever asks first. */
+  /** Serialises takeovers, because the engine hands out each dialog only once. */
   #running: Promise<unknown>;
-  /** Addresses that are here, and whose turn has not come. */
+  /** Number of addresses that have arrived and are waiting for their takeover. */
   #waiting = 0;
-  /** What has come with the addresses before them, for whose calls they may have a party. */
+  /** What arrived with the preceding addresses, whose calls may have legs on the waiting ones. */
   #arrived: Arrived = { alive: new Set() };
 
-  /** @param before calls of the process before this one, which come first */
+  /** `options.before` delays all takeovers until the previous process's calls have resumed. */
   constructor(options: TakeoverOptions) {
     this.#options = options;
     this.#running = options.before;
   }
 
-  /** What was to be taken over so far is. */
+  /** Resolves when all takeovers requested so far have finished. */
   get settled(): Promise<unknown> {
     return this.#running;
   }
 
   /** The last takeover of each address by this node. */
-  get notes(): readonly TakeoverNote[] {
+  get notes(): readonly TakeoverReport[] {
     return [...this.#notes.values()];
   }
 
-  /** Does it while nothing is taken over, which waits for it: SIP gives each dialog once. */
-  between<T>(act: () => Promise<T>): Promise<T> {
+  /** Runs an action exclusively of takeovers, because the engine hands out each dialog only once. */
+  runExclusive<T>(act: () => Promise<T>): Promise<T> {
     const done = this.#running.then(act);
     this.#running = done.catch(() => undefined);
     return done;
   }
 
-  /** What the process before has taken over already: without it the partner's old calls would take the place of ours. */
+  /** Loads the previous process's takeover records. Without them the partner's stale calls would replace ours. */
   async restore(): Promise<void> {
     const { facts, clock, log } = this.#options;
     for (;;) {
       try {
         for (const [home, taken] of await facts.all('takeover')) {
-          const { generation, note } = taken as Taken;
+          const { generation, note } = taken as TakeoverRecord;
           this.#taken.set(home, generation);
-          this.#whole.set(home, generation);
+          this.#completed.set(home, generation);
           if (note !== undefined) this.#notes.set(home, note);
         }
         return;
       } catch (error) {
         log.debug({ err: error }, 'what was taken over before is not known yet');
-        await clock.sleep(AGAIN_MS);
+        await clock.sleep(RETRY_MS);
       }
     }
   }
@@ -187,13 +193,13 @@ export class Takeover {
     const { node, control } = this.#options;
     const known = this.#taken.get(home);
     const isNew = holder === node && (known === undefined || known < generation);
-    // Before its seats are ours: those who waited there were first.
+    // Hold the seats before dispatching them, because the callers queued on that address came first.
     if (isNew) control.holdSeats(`address ${home}`);
     control.seats.setHolder(home, holder, generation);
     const wasHere = this.#isHere.get(home);
     this.#isHere.set(home, holder === node);
     if (holder !== node) {
-      if (wasHere !== false) this.#letGo(home, generation);
+      if (wasHere !== false) this.#handOff(home, generation);
       return;
     }
     if (!isNew) return;
@@ -202,13 +208,14 @@ export class Takeover {
     this.#running = this.#running
       .then(async () => {
         this.#waiting -= 1;
-        // It has been here all the time, or for a moment nobody has had it: that would have been a generation of its own.
-        const isOurs = (this.#whole.get(home) ?? -Infinity) >= ownedFrom - 1;
+        // No takeover is needed if the address stayed here or was briefly unheld; another holder would have used a
+        // generation of its own.
+        const isOurs = (this.#completed.get(home) ?? -Infinity) >= ownedFrom - 1;
         if (!isOurs && !(await this.#run(home, generation, isPlanned))) return;
-        this.#whole.set(home, generation);
-        // The process after this one has to know it, or it would put the partner's old calls in the place of ours. When it has gone
-        // on meanwhile they have not been taken over, and the partner has to know.
-        if (this.#isHere.get(home) === true) this.#writeDown(home, generation);
+        this.#completed.set(home, generation);
+        // Record the takeover, or the next process would replace our calls with the partner's stale ones. If the
+        // address has moved on, record nothing, so that the partner sees that the calls were not taken over.
+        if (this.#isHere.get(home) === true) this.#persistTakeover(home, generation);
       })
       .then(() => {
         if (this.#waiting === 0) this.#closeArrived();
@@ -218,26 +225,28 @@ export class Takeover {
       })
       .finally(() => {
         control.releaseSeats(`address ${home}`);
-        // The link may have broken before the address came: whoever was unknown then has come with it.
+        // The link may have broken before the address arrived; the callers that were unknown then have now arrived with
+        // it.
         if (control.seats.areAllOurs) control.releaseSeats('link');
       });
   }
 
-  #writeDown(home: string, generation: number): void {
+  #persistTakeover(home: string, generation: number): void {
     const note = this.#notes.get(home);
-    const taken: Taken = note === undefined ? { generation } : { generation, note };
+    const taken: TakeoverRecord = note === undefined ? { generation } : { generation, note };
     this.#options.facts.put('takeover', home, taken);
   }
 
-  #letGo(home: string, generation: number): void {
+  #handOff(home: string, generation: number): void {
     this.#leftMs.set(home, this.#options.clock.monotonicMs());
-    this.#whole.delete(home);
-    // Two that do not hear each other take it in one generation. Whoever lets go has none of its calls, and the next process knows it.
-    if (this.#taken.get(home) === generation) this.#writeDown(home, generation - 1);
+    this.#completed.delete(home);
+    // During a partition both nodes can take the address in the same generation. The one that releases it has none of
+    // its calls, which the next process must know.
+    if (this.#taken.get(home) === generation) this.#persistTakeover(home, generation - 1);
     const isTaken = this.#untilTaken(home, generation);
     this.#leaving.set(home, isTaken);
     const { control, engine } = this.#options;
-    const left = control.letGo(home, isTaken);
+    const left = control.handOff(home, isTaken);
     void this.#try('callers of whom the partner knows nothing are called back', async () => {
       await isTaken;
       await this.#callBackUnknown(home, generation, left);
@@ -250,17 +259,17 @@ export class Takeover {
   }
 
   /**
-   * Two nodes that are cut off from each other both have the address, and the partner has its calls as they were when that began.
-   * Those that have come here since nobody hears any more.
+   * Calls back the callers that the partner does not know. During a partition both nodes hold the address, and the
+   * partner has only the calls from before it began, so calls that arrived here since then are cut off.
    */
   async #callBackUnknown(home: string, generation: number, left: readonly CallState[]): Promise<void> {
-    const { control, partnerFacts, log } = this.#options;
+    const { control, partnerRecords, log } = this.#options;
     const own = [...this.#isHere.keys()].find((one) => this.#isHere.get(one) === true);
-    if (left.length === 0 || own === undefined || partnerFacts === undefined) return;
-    const taken = (await partnerFacts.all('takeover')).get(home) as Taken | undefined;
+    if (left.length === 0 || own === undefined || partnerRecords === undefined) return;
+    const taken = (await partnerRecords.all('takeover')).get(home) as TakeoverRecord | undefined;
     if (taken?.generation !== generation || taken.note === undefined) return;
-    const sinceWallMs = taken.note.atWallMs + CLOCKS_APART_MS;
-    const there = await partnerFacts.all('call');
+    const sinceWallMs = taken.note.atWallMs + CLOCK_SKEW_MS_MAX;
+    const there = await partnerRecords.all('call');
     const unknown = left.filter(
       ({ callId, openedWallMs }) => openedWallMs > sinceWallMs && !there.has(callId),
     );
@@ -269,92 +278,102 @@ export class Takeover {
       { home, calls: unknown.length },
       'the partner knows nothing of these calls, they are called back',
     );
-    for (const call of unknown) control.callbacks.keepLost({ ...call, home: own });
+    for (const call of unknown) control.callbacks.requestForLostCall({ ...call, home: own });
   }
 
-  /** What this node has let go of the address is at the partner, or here again; or nobody has asked for it for 10 s. */
-  async untilLeft(home: string): Promise<void> {
+  /**
+   * Waits until the handed-off state of an address has been taken over by the partner, is back here, or has gone
+   * unclaimed for 10 s.
+   */
+  async untilHandedOff(home: string): Promise<void> {
     await this.#leaving.get(home);
   }
 
   async #untilTaken(home: string, generation: number): Promise<void> {
     const { clock } = this.#options;
-    const untilMs = clock.monotonicMs() + LEFT_MS_MAX;
-    await clock.sleep(LEFT_MS);
+    const untilMs = clock.monotonicMs() + HANDOFF_RETENTION_MS_MAX;
+    await clock.sleep(HANDOFF_RETENTION_MS);
     while (clock.monotonicMs() < untilMs && !(await this.#isAtPartner(home, generation)))
-      await clock.sleep(ASK_TAKEN_EVERY_MS);
+      await clock.sleep(HANDOFF_POLL_INTERVAL_MS);
   }
 
   async #isAtPartner(home: string, generation: number): Promise<boolean> {
-    const { partnerFacts } = this.#options;
-    if (this.#isHere.get(home) === true || partnerFacts === undefined) return true;
+    const { partnerRecords } = this.#options;
+    if (this.#isHere.get(home) === true || partnerRecords === undefined) return true;
     try {
-      return await this.#wasTaken(partnerFacts, home, generation);
+      return await this.#wasTaken(partnerRecords, home, generation);
     } catch {
       return false;
     }
   }
 
-  /** @returns whether all of its calls are here */
+  /**
+   * Performs one takeover.
+   * @returns Whether all of the address's calls are now here.
+   */
   async #run(home: string, generation: number, isPlanned: boolean): Promise<boolean> {
     const { control, signalling, clock, log } = this.#options;
     const [startMs, atWallMs] = [clock.monotonicMs(), clock.wallMs()];
-    // A partner that lives writes down what it did last: a seat that has just answered would be cut off.
+    // Let a live partner flush its last writes; otherwise a seat that has just answered would be cut off.
     if (control.partner.isUp) await clock.sleep(PARTNER_WRITES_MS);
-    const engine = this.#insist(home, 'the SIP engine takes over its dialogs', async () =>
+    const engine = this.#retryWhileHeld(home, 'the SIP engine takes over its dialogs', async () =>
       this.#options.engine.takeOver(home, generation, await this.#isUntaken(home, generation)),
     );
     const relay = this.#try('the relay takes over its media', () => this.#options.media.takeOver());
-    // Without it nobody would know whose the dialogs are, and they would be ended.
-    const past = await this.#insist(home, "the partner's calls are read", () =>
+    // Keep retrying: without these records the dialogs would belong to no call and be ended.
+    const past = await this.#retryWhileHeld(home, "the partner's calls are read", () =>
       this.#readPast(home, generation),
     );
-    if (past === undefined || !this.#isStill(home, generation)) return false;
+    if (past === undefined || !this.#isStillHeld(home, generation)) return false;
     void relay.then(() => this.#rekeyLost(past.calls, isPlanned));
-    // Whoever waits has his clock back before a relay that hangs has been given up.
-    await Promise.race([relay, clock.sleep(RELAY_MS_MAX)]);
-    // Nobody would let them go any more.
-    if (!this.#isStill(home, generation)) return false;
+    // Bound the wait, so that queued callers are restored before a hung rtpengine times out.
+    await Promise.race([relay, clock.sleep(RELAY_TIMEOUT_MS)]);
+    // If the address has already left, nothing would hand these calls off again.
+    if (!this.#isStillHeld(home, generation)) return false;
     await adoptCalls(past, {
       control,
       signalling,
       clock,
       log,
       isReady: Promise.all([engine, relay]),
-      isPartnerThere: () => control.partner.isUp,
+      isPartnerUp: () => control.partner.isUp,
       alive: this.#arrived.alive,
-      isMoreComing: () => this.#waiting > 0,
+      isAnotherTakeoverPending: () => this.#waiting > 0,
     });
-    // Whoever has it now, or had it in between, knows who is on the line.
+    // If the address left in the meantime, its later holder knows which legs exist.
     if (!this.#hasStayed(home, startMs)) return false;
     const tookMs = Math.round(clock.monotonicMs() - startMs);
     const kept = control.calls.filter(({ callId }) => past.calls.some((one) => one.callId === callId));
     const lost = past.calls.length - kept.length;
     log.info({ home, generation, kept: kept.length, lost, tookMs }, 'calls of the address go on here');
-    this.#note({ home, generation, atWallMs, isPlanned, kept: kept.length, lost, tookMs });
-    // Live state of the node that has gone may have died with it, or before it: the relay has no copy then.
+    this.#recordTakeover({ home, generation, atWallMs, isPlanned, kept: kept.length, lost, tookMs });
+    // The failed node's live state may have failed with it or earlier, in which case rtpengine has no replica of some
+    // calls.
     void this.#options.media.findLost();
     this.#options.onTaken();
     this.#arrived = { ...this.#arrived, calls: [...(this.#arrived.calls ?? []), ...past.calls] };
     return true;
   }
 
-  /** Nothing more comes: who is missing now has hung up, also where the last address has gone again. */
+  /**
+   * Finishes once no more addresses are pending. Legs still missing have hung up, even if the last address has left
+   * again.
+   */
   #closeArrived(): void {
     const { control } = this.#options;
     const { calls, alive } = this.#arrived;
     this.#arrived = { alive: new Set() };
-    if (calls !== undefined || alive.size > 0) control.goOn(alive, true);
+    if (calls !== undefined || alive.size > 0) control.resumeExpected(alive, true);
     if (calls === undefined) return;
     const here = calls.filter(({ home }) => this.#isHere.get(home) === true);
-    for (const call of here) if (isLost(call, alive)) control.callbacks.keepLost(call);
-    // Before that, seats in calls that were still to come would be free.
+    for (const call of here) if (isLost(call, alive)) control.callbacks.requestForLostCall(call);
+    // Settling earlier would free seats whose calls were still to arrive.
     void this.#settle();
   }
 
   /**
-   * Fresh keys cost some packets, and a phone that cannot be reached has none: only who might hear nothing gets them. That is found
-   * out while the dialogs are still being taken over, before music and ringing keep the relay busy.
+   * Rekeys only the calls that may have lost audio, because a rekey drops a few packets and fails for an unreachable
+   * phone. The check runs while the dialogs are being taken over, before music and ringing keep rtpengine busy.
    */
   #rekeyLost(calls: readonly CallState[], isPlanned: boolean): Promise<void> {
     const { control, counters, log } = this.#options;
@@ -364,15 +383,15 @@ export class Takeover {
     });
   }
 
-  /** The other address may come meanwhile, with a party of these calls. */
+  /** Waits for all takeovers, because the other address may arrive meanwhile with a leg of these calls. */
   async #untilAllHere(): Promise<void> {
     const running = this.#running;
     await running;
     if (running !== this.#running) await this.#untilAllHere();
   }
 
-  /** In the first generation nobody has had the address before: a site was switched on. */
-  #note(note: Omit<TakeoverNote, 'from' | 'to'>): void {
+  /** Records a takeover. Generation 1 is skipped, because it only means that the site was switched on. */
+  #recordTakeover(note: Omit<TakeoverReport, 'from' | 'to'>): void {
     const { node, partner, journal } = this.#options;
     if (partner === undefined || note.generation === 1) return;
     const whole = { ...note, from: partner, to: node };
@@ -380,7 +399,7 @@ export class Takeover {
     journal.audit(auditTakeover(whole));
   }
 
-  #isStill(home: string, generation: number): boolean {
+  #isStillHeld(home: string, generation: number): boolean {
     return this.#isHere.get(home) === true && this.#taken.get(home) === generation;
   }
 
@@ -388,24 +407,24 @@ export class Takeover {
     return this.#isHere.get(home) === true && (this.#leftMs.get(home) ?? -Infinity) <= sinceMs;
   }
 
-  /** A partner that lives has calls at these seats as well, and says so. */
+  /** Frees idle seats after giving a live partner time to report its calls on them. */
   async #settle(): Promise<void> {
     const { control, clock } = this.#options;
     if (control.partner.isUp) {
-      control.partner.tell({ kind: 'again' });
-      await clock.sleep(PARTNER_SAYS_MS);
+      control.partner.send({ kind: 'again' });
+      await clock.sleep(PARTNER_RESYNC_WAIT_MS);
     }
     control.settleSeats();
   }
 
   async #readPast(home: string, generation: number): Promise<PastCalls> {
-    const { partnerFacts, control } = this.#options;
-    if (partnerFacts === undefined) return NO_PAST;
-    const seats = await partnerFacts.all('seat');
-    control.seats.together(() => {
+    const { partnerRecords, control } = this.#options;
+    if (partnerRecords === undefined) return NO_PAST;
+    const seats = await partnerRecords.all('seat');
+    control.seats.batch(() => {
       for (const [seatId, fact] of seats) control.seats.inherit(seatId, readSeat(seatId, fact));
     });
-    const { calls, entries } = await this.#readCalls(partnerFacts, home, generation);
+    const { calls, entries } = await this.#readCalls(partnerRecords, home, generation);
     const isHere = ({ callback }: QueueEntry): boolean => callback === undefined || callback.home === home;
     return {
       calls: calls.filter((call) => call.home === home),
@@ -414,16 +433,16 @@ export class Takeover {
   }
 
   /**
-   * An address that comes back within seconds may have been at a partner that had not taken over its calls yet: they are
-   * where they were then, in this node's own live state, which keeps them for a while (call-control.ts, letGo).
+   * Reads the calls to take over. If the address returns within seconds, the partner may not have taken them over yet;
+   * they are then still in this node's own live state, which keeps them for a while (`handOff` in call-control.ts).
    */
   async #readCalls(
-    partnerFacts: Pick<LiveFactsPort, 'all'>,
+    partnerRecords: Pick<LiveRecordsPort, 'all'>,
     home: string,
     generation: number,
   ): Promise<PastCalls> {
-    const past = await readPastCalls(partnerFacts);
-    if (await this.#wasTaken(partnerFacts, home, generation - 1)) return past;
+    const past = await readPastCalls(partnerRecords);
+    if (await this.#wasTaken(partnerRecords, home, generation - 1)) return past;
     const own = await readPastCalls(this.#options.facts);
     const isKnown = new Set(past.calls.map(({ callId }) => callId));
     const left = own.calls.filter((call) => call.home === home && !isKnown.has(call.callId));
@@ -436,46 +455,49 @@ export class Takeover {
     return { calls: [...past.calls, ...left], entries: new Map([...past.entries, ...places]) };
   }
 
-  /** The partner says so when all of its calls go on there. */
+  /** Checks the record that the partner writes once all of the address's calls have resumed there. */
   async #wasTaken(
-    partnerFacts: Pick<LiveFactsPort, 'all'>,
+    partnerRecords: Pick<LiveRecordsPort, 'all'>,
     home: string,
     generation: number,
   ): Promise<boolean> {
-    const last = (await partnerFacts.all('takeover')).get(home) as Taken | undefined;
+    const last = (await partnerRecords.all('takeover')).get(home) as TakeoverRecord | undefined;
     return (last?.generation ?? 0) >= generation;
   }
 
   /**
-   * The partner had the address for a moment, and none of its calls. Of those that it had taken its own dialogs are newer. An
-   * address that has not been away just now is not asked about: its dialogs wait for nobody.
+   * Whether the partner held the address briefly without taking over any of its calls. If it took some, its dialogs are
+   * the newer ones. An address that has not left recently is not checked, so that its dialogs are not delayed.
    */
   async #isUntaken(home: string, generation: number): Promise<boolean> {
-    const { partnerFacts, clock } = this.#options;
-    const isJustBack = clock.monotonicMs() - (this.#leftMs.get(home) ?? -Infinity) < LEFT_MS_MAX;
-    if (!isJustBack || partnerFacts === undefined) return false;
-    if (await this.#wasTaken(partnerFacts, home, generation - 1)) return false;
-    return (await readPastCalls(partnerFacts)).calls.every((call) => call.home !== home);
+    const { partnerRecords, clock } = this.#options;
+    const isJustBack = clock.monotonicMs() - (this.#leftMs.get(home) ?? -Infinity) < HANDOFF_RETENTION_MS_MAX;
+    if (!isJustBack || partnerRecords === undefined) return false;
+    if (await this.#wasTaken(partnerRecords, home, generation - 1)) return false;
+    return (await readPastCalls(partnerRecords)).calls.every((call) => call.home !== home);
   }
 
-  /** What the calls cannot go on without is tried for as long as the address is here. @returns undefined: it has gone */
-  async #insist<T>(home: string, what: string, act: () => Promise<T>): Promise<T | undefined> {
+  /**
+   * Retries an essential step for as long as this node holds the address.
+   * @returns undefined if the address has left.
+   */
+  async #retryWhileHeld<T>(home: string, what: string, act: () => Promise<T>): Promise<T | undefined> {
     const { clock, log } = this.#options;
     for (let tries = 0; this.#isHere.get(home) === true; tries += 1) {
       try {
         return await act();
       } catch (error) {
-        // It was done, and the answer was lost.
+        // The step succeeded earlier but its response was lost.
         if (isOperatingError(error, 'SIP_STALE_GENERATION')) return undefined;
         if (tries === 0)
           log.error({ err: error, what }, 'a part of the takeover has failed, it is tried again');
-        await clock.sleep(AGAIN_MS);
+        await clock.sleep(RETRY_MS);
       }
     }
     return undefined;
   }
 
-  /** One part that is ill costs what that part does. */
+  /** Runs an optional step, so that its failure does not stop the rest. */
   async #try(what: string, act: () => Promise<unknown>): Promise<void> {
     try {
       await act();

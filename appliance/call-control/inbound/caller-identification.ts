@@ -1,6 +1,6 @@
 /**
- * Who is calling: a seat by its password, a trunk by where it calls from. What a peer says of itself gives it no rights; it
- * only says which of a carrier's trunks it is, where several are at one address.
+ * Identifies the caller: a seat by its authenticated user, a trunk by its source address. What a peer claims grants no
+ * rights; it only distinguishes a carrier's trunks that share an address.
  */
 import { addressToNumber, parseSubnet, type Subnet } from '../../../firmware-config/derive/ipv4.js';
 import type { Telephony, TelephonySeat, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
@@ -22,12 +22,12 @@ function isIpv4(address: string): boolean {
 
 type Caller = Pick<IncomingCall, 'source' | 'listeningPort' | 'dialled' | 'user'>;
 
-/** The surest first. */
-const CLUES: readonly ((trunk: TelephonyTrunk, call: Caller) => boolean)[] = [
-  // A carrier calls the Contact that was registered with it (RFC 3261 10.2), whatever the transport.
+/** Matching criteria, most reliable first. */
+const TRUNK_MATCHERS: readonly ((trunk: TelephonyTrunk, call: Caller) => boolean)[] = [
+  // A carrier calls the Contact that we registered (RFC 3261 10.2), on any transport.
   ({ kind, user }, { dialled }) => kind === 'registering' && user === dialled,
   ({ transport }, { source }) => transport === source.protocol,
-  // A connection comes from any port; a datagram from the one at which the carrier listens.
+  // A connection has an ephemeral source port; a datagram comes from the carrier's listening port.
   ({ port }, { source, listeningPort }) => port === (source.protocol === 'udp' ? source.port : listeningPort),
 ];
 
@@ -54,14 +54,14 @@ export class Peers {
     return trunk === undefined ? undefined : { kind: 'trunk', trunk };
   }
 
-  /** Each clue decides among those that are left; one that fits none of them says nothing. */
+  /** Each criterion narrows the remaining candidates; one that matches none of them is skipped. */
   #findTrunk(call: Caller): TelephonyTrunk | undefined {
     const { address } = call.source;
     if (!isIpv4(address)) return undefined;
     let left = this.#trunks
       .filter(({ sources }) => sources.some((subnet) => isIn(subnet, address)))
       .map(({ trunk }) => trunk);
-    for (const fits of CLUES) {
+    for (const fits of TRUNK_MATCHERS) {
       const fitting = left.filter((trunk) => fits(trunk, call));
       if (fitting.length > 0) left = fitting;
     }

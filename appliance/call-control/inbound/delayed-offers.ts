@@ -1,53 +1,57 @@
 /**
- * Callers who have offered nothing (RFC 3261 13.2.1): each gets our offer, and waits as one who is answered. An emergency gets
- * one also while the relay is ill, and is heard without it by whoever takes him (continuity.md, rule 19c).
+ * Handles INVITEs without SDP (RFC 3261 13.2.1): the caller gets our offer and then waits as an answered call. An
+ * emergency gets an offer even while rtpengine is failing, and its media then bypasses rtpengine (continuity.md, rule
+ * 19c).
  */
 import type { Log } from '../../../cluster/base/log.js';
 import type { MediaLeg, MediaPort, MediaProfile } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
-import { offerOfNobodyAt } from '../media/sdp.js';
+import { placeholderOfferAt } from '../media/sdp.js';
 
-export interface LateOffersOptions {
+export interface DelayedOffersOptions {
   readonly media: Pick<MediaPort, 'offerAlone' | 'answerAlone' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'answerWithOffer' | 'refuse' | 'end'>;
   readonly log: Log;
 }
 
-export type LateOffer =
-  /** @property hasRelay false: he does not send to the relay, and has to be told of it when it is there */
+export type DelayedOffer =
+  /** @property hasRelay If false, the caller is not sending to rtpengine and needs a re-INVITE once it is available. */
   | { readonly kind: 'answered'; readonly sdp: string; readonly hasRelay: boolean }
   | { readonly kind: 'abandoned' }
   | { readonly kind: 'refused'; readonly status: number };
 
-export class LateOffers {
-  readonly #options: LateOffersOptions;
-  /** Legs that are in no call yet. */
+export class DelayedOffers {
+  readonly #options: DelayedOffersOptions;
+  /** Legs that are being answered and belong to no call yet. */
   readonly #open = new Set<string>();
 
-  constructor(options: LateOffersOptions) {
+  constructor(options: DelayedOffersOptions) {
     this.#options = options;
   }
 
-  /** @returns whether it was of a leg that is being answered */
+  /**
+   * Handles a leg event.
+   * @returns Whether the leg is one that is being answered here.
+   */
   onLeg({ kind, legId }: LegEvent): boolean {
     return kind === 'ended' ? this.#open.delete(legId) : this.#open.has(legId);
   }
 
   /**
-   * Never rejects.
-   * @param localAddress of ours that he has called
+   * Answers the caller with our offer. Never rejects.
+   * @param localAddress The local address that the caller dialled.
    */
-  async answer(leg: MediaLeg, profile: MediaProfile, localAddress: string): Promise<LateOffer> {
+  async answer(leg: MediaLeg, profile: MediaProfile, localAddress: string): Promise<DelayedOffer> {
     const { media, signalling, log } = this.#options;
     const { legTag: legId, mediaCallId } = leg;
     this.#open.add(legId);
-    let outcome: LateOffer = { kind: 'abandoned' };
+    let outcome: DelayedOffer = { kind: 'abandoned' };
     try {
-      const offer = await this.#unlessIll(leg, () => media.offerAlone(leg, profile));
-      const sdp = await signalling.answerWithOffer(legId, offer ?? offerOfNobodyAt(localAddress));
+      const offer = await this.#tryRelay(leg, () => media.offerAlone(leg, profile));
+      const sdp = await signalling.answerWithOffer(legId, offer ?? placeholderOfferAt(localAddress));
       if (sdp !== undefined) {
-        const isKnown = offer !== undefined && (await this.#unlessIll(leg, () => this.#connect(leg, sdp)));
-        // He may have hung up while the relay was asked.
+        const isKnown = offer !== undefined && (await this.#tryRelay(leg, () => this.#connect(leg, sdp)));
+        // The caller may have hung up during the rtpengine command.
         if (this.#open.has(legId)) return { kind: 'answered', sdp, hasRelay: isKnown === true };
       }
     } catch (error) {
@@ -67,8 +71,12 @@ export class LateOffers {
     return true;
   }
 
-  /** @returns undefined: the relay is ill, and an emergency goes on without it @throws what the relay throws for all others */
-  async #unlessIll<T>(leg: MediaLeg, act: () => Promise<T>): Promise<T | undefined> {
+  /**
+   * Runs an rtpengine command, tolerating failure for an emergency.
+   * @returns undefined if the command failed and the emergency continues without rtpengine.
+   * @throws The rtpengine error, for any other call.
+   */
+  async #tryRelay<T>(leg: MediaLeg, act: () => Promise<T>): Promise<T | undefined> {
     try {
       return await act();
     } catch (error) {

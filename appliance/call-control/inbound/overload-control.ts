@@ -1,60 +1,66 @@
 /**
- * How many ordinary calls this process takes while it cannot keep up. Late is what a timer is that should come every
- * 50 ms, and so is everything else: who cannot be served in time is better sent elsewhere at once, and those who are
- * there are served. Emergencies are neither counted nor refused.
+ * Limits the rate of ordinary calls while the process is overloaded. Load is measured as the lag of a 50 ms timer. A
+ * call that cannot be served in time is better redirected at once, so that existing calls are still served. Emergencies
+ * are neither counted nor rejected.
  *
- * A gate that is open or shut would let in a flood, refuse all, and let in the next: what a call costs comes later, too,
- * when it is answered and when it ends. So the rate is limited, below what was taken when it was too much, and rises
- * while all is in time, the slower the less room there is (rate-based overload control, RFC 7415 section 3.5).
+ * An on/off gate would oscillate between admitting a flood and rejecting everything, because much of a call's cost
+ * comes later, when it is answered and when it ends. Instead the rate is limited to less than the rate that caused the
+ * overload, and raised while there is no lag, more slowly as headroom shrinks (rate-based overload control, RFC 7415
+ * section 3.5).
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 
-const EVERY_MS = 50;
-/** One late timer is a pause of the collector; several in a row are too many calls. */
+const SAMPLE_INTERVAL_MS = 50;
+/** Smoothing factor. One late timer is a garbage collection pause; several in a row mean overload. */
 const WEIGHT = 0.2;
-const LATE_MS_MAX = 100;
-/** However long a pause was (a restart, a disk that hangs), alone it is forgotten before the next change. */
-const LATE_ONCE_MS_MAX = 400;
-const WELL_MS_MAX = 30;
-const CHANGE_EVERY_MS = 500;
-const FEWER = 0.75;
-/** At each change while nothing is late at all; the nearer it comes to being late, the less. */
-const MORE = 0.15;
-/** Of the way back to what could be borne, at each change. */
-const BACK = 0.25;
-/** More than the busiest hospitals have: a pause while a node takes over must not cost anybody his call. */
+const OVERLOAD_LAG_MS = 100;
+/** Caps one sample, so that a single long pause (a restart, a stalled disk) decays before the next adjustment. */
+const LAG_SAMPLE_MS_MAX = 400;
+const HEALTHY_LAG_MS = 30;
+const ADJUST_INTERVAL_MS = 500;
+const DECREASE_FACTOR = 0.75;
+/** Rate increase per adjustment at zero lag; it shrinks as the lag grows. */
+const INCREASE_FACTOR = 0.15;
+/** The fraction of the gap to the sustainable rate that each adjustment recovers. */
+const RECOVERY_FACTOR = 0.25;
+/** Higher than the call rate of the busiest hospitals, so that a pause during a takeover rejects no calls. */
 const PER_SECOND_MIN = 5;
-/** Who has waited so long while others wait, too, may be heard sooner elsewhere. */
+/** Under overload, an INVITE that has waited this long is likely to be answered sooner elsewhere. */
 const WAITED_MS_MAX = 500;
-/** So long nobody has been refused: there is nothing left to limit. */
+/** The limit is lifted after this many adjustments without a rejection. */
 const CALM_CHANGES = 20;
 
-export class LoadWatch {
+export class OverloadControl {
   readonly #clock: Clock;
   readonly #readRelayMs: () => number;
   #timer: Timer | undefined;
-  #lateMs = 0;
+  #lagMs = 0;
   #sinceChangeMs = 0;
-  /** Ordinary calls per second that were taken, over the last seconds. */
+  /** Recent rate of accepted ordinary calls, per second. */
   #perSecond = 0;
   #taken = 0;
   #limit = Infinity;
-  /** What it was cut to first when it was too much: what follows until all is in time again is the backlog's doing. */
-  #bearable = Infinity;
+  /**
+   * The limit after the first reduction of an overload. Further reductions before recovery are caused by the backlog.
+   */
+  #sustainableRate = Infinity;
   #isCutting = false;
-  /** What may be taken at once: bounded, or a calm minute would let in a flood. */
-  #due = 0;
+  /** Token bucket of calls that may be accepted now. Bounded, so that a quiet minute does not admit a flood. */
+  #tokens = 0;
   #calmChanges = 0;
 
-  /** @param readRelayMs how long the media relay has taken since the last look: each call needs it several times */
+  /**
+   * @param readRelayMs Returns rtpengine's latency since the previous sample. Each call needs several rtpengine
+   *   commands.
+   */
   constructor(clock: Clock, readRelayMs: () => number) {
     this.#clock = clock;
     this.#readRelayMs = readRelayMs;
   }
 
   start(): void {
-    const dueMs = this.#clock.monotonicMs() + EVERY_MS;
-    this.#timer = this.#clock.schedule(EVERY_MS, () => {
+    const dueMs = this.#clock.monotonicMs() + SAMPLE_INTERVAL_MS;
+    this.#timer = this.#clock.schedule(SAMPLE_INTERVAL_MS, () => {
       this.note(this.#clock.monotonicMs() - dueMs, this.#readRelayMs());
       this.start();
     });
@@ -64,68 +70,72 @@ export class LoadWatch {
     this.#timer?.cancel();
   }
 
-  /** Fewer calls are taken than come, or may be. */
+  /** Whether a rate limit is in force. */
   get isOverloaded(): boolean {
     return this.#limit !== Infinity;
   }
 
   /**
-   * Of an ordinary call, once. One turn of the process can take seconds when many messages have come together, and no
-   * timer fires meanwhile: the calls tell by themselves how late it is.
-   * @param waitedMs since the engine had it
-   * @param isTakenElsewhere somebody else would serve it; if not, late is better than never, as far as the rate allows
-   * @returns false: it is better served elsewhere, or would keep too many others waiting
+   * Decides whether to accept an ordinary call; call it once per call. A burst of messages can block the event loop,
+   * and thus the timer, for seconds, so each call's own delay also counts as a lag sample.
+   * @param waitedMs Time since the engine received the INVITE.
+   * @param isTakenElsewhere Whether another node would serve the call. If not, a late call is still accepted within the
+   *   rate limit.
+   * @returns false if the call is better served elsewhere or would delay too many others.
    */
   takeCall(waitedMs: number, isTakenElsewhere: boolean): boolean {
-    const areOthersLate = this.#lateMs > LATE_MS_MAX;
-    this.#noteLate(waitedMs);
+    const areOthersLate = this.#lagMs > OVERLOAD_LAG_MS;
+    this.#recordLag(waitedMs);
     if (isTakenElsewhere && areOthersLate && waitedMs > WAITED_MS_MAX) return false;
     if (this.#limit !== Infinity) {
-      if (this.#due < 1) {
+      if (this.#tokens < 1) {
         this.#calmChanges = 0;
         return false;
       }
-      this.#due -= 1;
+      this.#tokens -= 1;
     }
     this.#taken += 1;
     return true;
   }
 
-  /** @param lateMs of the timer */
+  /**
+   * Records one sample.
+   * @param lateMs The timer's lag.
+   */
   note(lateMs: number, relayMs = 0): void {
-    this.#noteLate(Math.max(lateMs, relayMs));
-    const passedMs = EVERY_MS + Math.max(0, lateMs);
+    this.#recordLag(Math.max(lateMs, relayMs));
+    const passedMs = SAMPLE_INTERVAL_MS + Math.max(0, lateMs);
     if (this.#limit !== Infinity)
-      this.#due = Math.min(this.#due + (this.#limit * passedMs) / 1000, this.#dueMax);
+      this.#tokens = Math.min(this.#tokens + (this.#limit * passedMs) / 1000, this.#tokensMax);
     this.#sinceChangeMs += passedMs;
-    if (this.#sinceChangeMs < CHANGE_EVERY_MS) return;
+    if (this.#sinceChangeMs < ADJUST_INTERVAL_MS) return;
     const perSecond = (this.#taken * 1000) / this.#sinceChangeMs;
-    // A flood that begins is not what was taken before it.
+    // Follow a rising rate immediately, because the earlier average does not reflect a flood that has just begun.
     this.#perSecond = Math.max(perSecond, (this.#perSecond + perSecond) / 2);
     this.#sinceChangeMs = 0;
     this.#taken = 0;
-    this.#change();
+    this.#adjustLimit();
   }
 
-  #noteLate(lateMs: number): void {
-    this.#lateMs += (Math.min(lateMs, LATE_ONCE_MS_MAX) - this.#lateMs) * WEIGHT;
+  #recordLag(lateMs: number): void {
+    this.#lagMs += (Math.min(lateMs, LAG_SAMPLE_MS_MAX) - this.#lagMs) * WEIGHT;
   }
 
-  get #dueMax(): number {
+  get #tokensMax(): number {
     return Math.max(PER_SECOND_MIN, this.#limit / 4);
   }
 
-  #change(): void {
-    if (this.#lateMs > LATE_MS_MAX) {
+  #adjustLimit(): void {
+    if (this.#lagMs > OVERLOAD_LAG_MS) {
       const isFirst = this.#limit === Infinity;
-      this.#limit = Math.max(PER_SECOND_MIN, Math.min(this.#limit, this.#perSecond) * FEWER);
-      // Whoever is next has done nothing to be the first who is refused.
-      if (isFirst) this.#due = this.#dueMax;
-      if (!this.#isCutting) this.#bearable = this.#limit;
+      this.#limit = Math.max(PER_SECOND_MIN, Math.min(this.#limit, this.#perSecond) * DECREASE_FACTOR);
+      // Start with a full bucket so that the very next call is not rejected.
+      if (isFirst) this.#tokens = this.#tokensMax;
+      if (!this.#isCutting) this.#sustainableRate = this.#limit;
       this.#isCutting = true;
       this.#calmChanges = 0;
     } else if (this.#limit !== Infinity) {
-      if (this.#lateMs < WELL_MS_MAX) this.#allowMore();
+      if (this.#lagMs < HEALTHY_LAG_MS) this.#allowMore();
       this.#calmChanges += 1;
       if (this.#calmChanges >= CALM_CHANGES) this.#limit = Infinity;
     }
@@ -133,7 +143,10 @@ export class LoadWatch {
 
   #allowMore(): void {
     this.#isCutting = false;
-    const more = MORE * (1 - this.#lateMs / WELL_MS_MAX);
-    this.#limit = Math.max(this.#limit * (1 + more), this.#limit + (this.#bearable - this.#limit) * BACK);
+    const more = INCREASE_FACTOR * (1 - this.#lagMs / HEALTHY_LAG_MS);
+    this.#limit = Math.max(
+      this.#limit * (1 + more),
+      this.#limit + (this.#sustainableRate - this.#limit) * RECOVERY_FACTOR,
+    );
   }
 }

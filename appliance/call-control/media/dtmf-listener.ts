@@ -1,9 +1,9 @@
-/** Keys as rtpengine tells them: one datagram with a JSON object for each, at its end. */
+/** Receives DTMF events from rtpengine, which sends one JSON datagram at the end of each digit. */
 import { createSocket } from 'node:dgram';
 import type { Log } from '../../../cluster/base/log.js';
 import type { MediaLeg } from '../ports/media-port.js';
 
-export interface KeyPress {
+export interface DtmfEvent {
   readonly leg: MediaLeg;
   readonly key: string;
   readonly durationMs: number;
@@ -15,10 +15,10 @@ export interface DtmfListener {
 }
 
 /** RFC 4733 table 7. */
-const KEYS = '0123456789*#ABCD';
+const DTMF_DIGITS = '0123456789*#ABCD';
 
-/** @returns undefined for anything that is no key */
-export function readKeyPress(text: string): KeyPress | undefined {
+/** Parses a DTMF datagram; returns undefined if it is not a valid digit event. */
+export function parseDtmfEvent(text: string): DtmfEvent | undefined {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -27,26 +27,29 @@ export function readKeyPress(text: string): KeyPress | undefined {
   }
   if (typeof value !== 'object' || value === null) return undefined;
   const { callid, source_tag: tag, event, duration } = value as Record<string, unknown>;
-  const key = typeof event === 'number' ? KEYS[event] : undefined;
+  const key = typeof event === 'number' ? DTMF_DIGITS[event] : undefined;
   if (typeof callid !== 'string' || typeof tag !== 'string' || key === undefined) return undefined;
   const durationMs = typeof duration === 'number' ? duration : 0;
   return { leg: { mediaCallId: callid, legTag: tag }, key, durationMs };
 }
 
-/** @throws the system's error when the port is taken */
+/**
+ * Listens for DTMF datagrams on the loopback interface.
+ * @throws The system error if the port is in use.
+ */
 export async function openDtmfListener(
   port: number,
   log: Log,
-  onPress: (press: KeyPress) => void,
+  onPress: (press: DtmfEvent) => void,
 ): Promise<DtmfListener> {
   const socket = createSocket('udp4');
   socket.on('message', (datagram) => {
-    const press = readKeyPress(datagram.toString('utf8'));
+    const press = parseDtmfEvent(datagram.toString('utf8'));
     if (press === undefined) return;
     try {
       onPress(press);
     } catch (error) {
-      // Out of an event of the socket it would end the process, and with it every call.
+      // An exception in a socket handler would crash the process that handles every call.
       log.error({ err: error, leg: press.leg.legTag }, 'a key is lost');
     }
   });

@@ -1,4 +1,4 @@
-/** Operating errors of the media relay, as call control meets them. */
+/** Operating errors from rtpengine, as seen by call control. */
 import { defineErrors } from '../../../cluster/base/errors.js';
 
 export const mediaErrors = defineErrors({

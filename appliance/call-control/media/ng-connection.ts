@@ -1,8 +1,8 @@
 /**
- * The control protocol of the local rtpengine over a WebSocket: the only file that knows the package
- * rtpengine-client. It adds what the package lacks (docs/media-relay.md): a listener for its 'error' events,
- * which otherwise end the process; errors that say what was asked; one more try when the connection broke; a reconnect
- * in a tenth of a second instead of two. One command at a time: see ng-pool.ts.
+ * A WebSocket connection to the local rtpengine's ng control protocol; the only file that imports rtpengine-client. It
+ * adds what the package lacks (docs/media-relay.md): a listener for its 'error' events, which would otherwise crash the
+ * process; errors that name the command; a retry when the connection breaks; and reconnection after 100 ms instead of 2
+ * s. Send one command at a time (see ng-pool.ts).
  */
 
 import client, { type Command, type WsClient } from 'rtpengine-client';
@@ -10,7 +10,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { mediaErrors } from './errors.js';
 
-/** What rtpengine writes to its Redis may take half a second when that hangs (docs/media-relay.md, trap C). */
+/** rtpengine can block for half a second on a write when its Redis hangs (docs/media-relay.md, trap C). */
 export const DEADLINE_MS = 1500;
 const RECONNECT_MS = 100;
 
@@ -46,11 +46,11 @@ export class NgConnection {
       this.#setOpen(true);
     });
     one.on('error', (error: unknown) => {
-      // Refused connections, and answers that came after their deadline.
+      // These are refused connections and responses that arrived after their deadline.
       log.debug({ err: error }, 'connection to rtpengine');
     });
     one.on('close', () => {
-      // Its own way to connect again is too slow, and two of them would be one too many.
+      // Disable the package's own reconnect, which is too slow and would run alongside ours.
       one._connect = () => undefined;
       this.#setOpen(false);
       clock.schedule(RECONNECT_MS, () => {
@@ -65,19 +65,23 @@ export class NgConnection {
   }
 
   /**
-   * @returns what rtpengine answered
-   * @throws MEDIA_UNREACHABLE, MEDIA_NO_ANSWER, MEDIA_REFUSED
+   * Sends a command.
+   * @returns rtpengine's response.
+   * @throws MEDIA_UNREACHABLE, MEDIA_NO_ANSWER or MEDIA_REFUSED.
    */
   async send(command: Command, options: object): Promise<NgAnswer> {
-    const answer = await this.#sendTwice(command, options);
+    const answer = await this.#sendWithRetry(command, options);
     if (answer['result'] === 'ok' || answer['result'] === 'pong') return answer;
-    const { 'error-reason': told } = answer;
-    const reason = typeof told === 'string' ? told.slice(0, 200) : 'it gives no reason';
+    const { 'error-reason': errorReason } = answer;
+    const reason = typeof errorReason === 'string' ? errorReason.slice(0, 200) : 'it gives no reason';
     throw mediaErrors.MEDIA_REFUSED({ command, reason });
   }
 
-  /** The same command again is a new one with the same descriptions and tags: rtpengine answers it as the first. */
-  async #sendTwice(command: Command, options: object): Promise<NgAnswer> {
+  /**
+   * Retries until the deadline. This is safe because rtpengine gives the same response to a command with the same SDP
+   * and tags.
+   */
+  async #sendWithRetry(command: Command, options: object): Promise<NgAnswer> {
     const { clock } = this.#options;
     const untilMs = clock.monotonicMs() + DEADLINE_MS;
     for (;;) {

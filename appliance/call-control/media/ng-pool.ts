@@ -1,23 +1,25 @@
 /**
- * Several connections to the local rtpengine, one command at a time on each. Measured with 10.5.3: its threads write the
- * parts of their answers to one WebSocket as they come, so that two commands that end at the same moment may leave one
- * message without a beginning ("Error parsing message"), and a call without an answer for 1.5 s.
+ * A pool of connections to the local rtpengine, with one command at a time on each. Measured with 10.5.3: its threads
+ * interleave their responses on a WebSocket, so two commands that finish together can corrupt a message ("Error parsing
+ * message") and leave a call without a response for 1.5 s.
  *
- * A relay that does not answer in time hangs: nobody waits for it any more, until it answers a ping.
+ * If rtpengine misses a deadline it is treated as hung, and commands fail immediately until it answers a ping.
  */
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import { mediaErrors } from './errors.js';
 import { DEADLINE_MS, NgConnection, type NgAnswer, type NgConnectionOptions } from './ng-connection.js';
-import { Turns } from './turns.js';
+import { PriorityPool } from './priority-pool.js';
 
-/** rtpengine writes each change of a call to Redis before the next one: with more connections each waits longer there. */
+/** rtpengine writes each call change to Redis before the next one, so more connections only make each wait longer. */
 const CONNECTIONS = 4;
-const PING_EVERY_MS = 250;
-/** One that is well answers in a millisecond. */
-const PING_MS_MAX = 300;
+const PING_INTERVAL_MS = 250;
+/** A healthy rtpengine answers a ping in a millisecond. */
+const PING_TIMEOUT_MS = 300;
 
-/** Who goes first while the relay is busy, the last one here. A `check` that had to wait would make a relay that is well look hung. */
-const RANKS = ['ordinary', 'silentTalk', 'emergency', 'check'] as const;
+/**
+ * Command priorities, lowest first. `check` is highest because a queued ping would make a healthy rtpengine look hung.
+ */
+const RANKS = ['ordinary', 'silentCall', 'emergency', 'check'] as const;
 export type Rank = (typeof RANKS)[number];
 
 type Command = Parameters<NgConnection['send']>[0];
@@ -28,16 +30,16 @@ function noAnswer(command: Command): Error {
 
 export class NgPool {
   readonly #connections: readonly NgConnection[];
-  readonly #turns: Turns<NgConnection>;
-  /** Monotonic ms at which each order was given that has no answer yet; oldest first. */
-  readonly #givenAtMs = new Set<{ readonly atMs: number }>();
-  /** Tell whoever waits for an answer that none will come. */
-  readonly #askers = new Set<() => void>();
+  readonly #pool: PriorityPool<NgConnection>;
+  /** Monotonic start time of each pending command, oldest first. */
+  readonly #pendingCommands = new Set<{ readonly atMs: number }>();
+  /** Callbacks that fail the pending commands. */
+  readonly #aborts = new Set<() => void>();
   #slowestMs = 0;
   readonly #options: NgConnectionOptions;
   #isHung = false;
-  /** Of a relay that is in doubt: whoever asks meanwhile waits for it, and not for the relay. */
-  #verdict: Promise<void> | undefined;
+  /** Pending health check. Commands issued meanwhile wait for its result instead of for rtpengine. */
+  #healthCheck: Promise<void> | undefined;
   #isOpen = false;
   #isClosed = false;
 
@@ -53,14 +55,14 @@ export class NgPool {
       { length: CONNECTIONS },
       () => new NgConnection({ ...options, onReachable }),
     );
-    this.#turns = new Turns(this.#connections);
+    this.#pool = new PriorityPool(this.#connections);
   }
 
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
-  /** It is connected and says nothing. */
+  /** Whether rtpengine is connected but not responding. */
   get isHung(): boolean {
     return this.#isHung;
   }
@@ -74,9 +76,12 @@ export class NgPool {
     for (const one of this.#connections) one.close();
   }
 
-  /** @throws as `NgConnection.send`; at once when it is known to hang */
+  /**
+   * Sends a command on the next free connection.
+   * @throws The errors of `NgConnection.send`; immediately if rtpengine is known to be hung.
+   */
   async send(command: Command, options: object, rank: Rank = 'ordinary'): Promise<NgAnswer> {
-    await this.#verdict;
+    await this.#healthCheck;
     if (this.#isHung) throw noAnswer(command);
     let giveUp = (): void => undefined;
     try {
@@ -84,20 +89,23 @@ export class NgPool {
         giveUp = () => {
           reject(noAnswer(command));
         };
-        this.#askers.add(giveUp);
-        this.#send(command, options, rank, () => this.#askers.has(giveUp)).then(resolve, reject);
+        this.#aborts.add(giveUp);
+        this.#send(command, options, rank, () => this.#aborts.has(giveUp)).then(resolve, reject);
       });
     } catch (error) {
       if (isOperatingError(error, 'MEDIA_NO_ANSWER')) void this.#check();
       throw error;
     } finally {
-      this.#askers.delete(giveUp);
+      this.#aborts.delete(giveUp);
     }
   }
 
-  /** How long the slowest order since the last reading has taken, or takes by now. One reader only. */
+  /**
+   * Returns the duration of the slowest command, finished or pending, since the previous read. Supports only one
+   * reader.
+   */
   readSlownessMs(): number {
-    const [oldest] = this.#givenAtMs;
+    const [oldest] = this.#pendingCommands;
     const nowMs = this.#options.clock.monotonicMs();
     const slownessMs = Math.max(this.#slowestMs, nowMs - (oldest?.atMs ?? nowMs));
     this.#slowestMs = 0;
@@ -106,29 +114,29 @@ export class NgPool {
 
   async #send(command: Command, options: object, rank: Rank, isWanted = () => true): Promise<NgAnswer> {
     const { clock } = this.#options;
-    const order = { atMs: clock.monotonicMs() };
-    this.#givenAtMs.add(order);
-    const connection = await this.#turns.take(RANKS.indexOf(rank), (one) => one.isOpen);
+    const pending = { atMs: clock.monotonicMs() };
+    this.#pendingCommands.add(pending);
+    const connection = await this.#pool.acquire(RANKS.indexOf(rank), (one) => one.isOpen);
     try {
-      // It was found to hang while this one waited for its turn: its call has gone on without it.
+      // rtpengine was declared hung while this command was queued, and its call has continued without it.
       if (!isWanted()) throw noAnswer(command);
       return await connection.send(command, options);
     } finally {
-      this.#turns.give(connection);
-      this.#givenAtMs.delete(order);
-      this.#slowestMs = Math.max(this.#slowestMs, clock.monotonicMs() - order.atMs);
+      this.#pool.release(connection);
+      this.#pendingCommands.delete(pending);
+      this.#slowestMs = Math.max(this.#slowestMs, clock.monotonicMs() - pending.atMs);
     }
   }
 
-  /** One answer may be lost; a relay that does not answer a ping either hangs. */
+  /** Pings rtpengine after a timeout. One response may be lost, but if the ping also fails, rtpengine is hung. */
   async #check(): Promise<void> {
-    if (this.#verdict !== undefined) return;
+    if (this.#healthCheck !== undefined) return;
     const { clock } = this.#options;
     let settle = (): void => undefined;
-    this.#verdict = new Promise((resolve) => {
+    this.#healthCheck = new Promise((resolve) => {
       settle = resolve;
     });
-    const doubt = clock.schedule(PING_MS_MAX, () => {
+    const pingTimeout = clock.schedule(PING_TIMEOUT_MS, () => {
       this.#setHung(true);
       settle();
     });
@@ -138,11 +146,11 @@ export class NgPool {
         break;
       } catch {
         this.#setHung(true);
-        await clock.sleep(PING_EVERY_MS);
+        await clock.sleep(PING_INTERVAL_MS);
       }
     }
-    doubt.cancel();
-    this.#verdict = undefined;
+    pingTimeout.cancel();
+    this.#healthCheck = undefined;
     this.#setHung(false);
     settle();
   }
@@ -153,7 +161,7 @@ export class NgPool {
     const { log } = this.#options;
     if (isHung) log.error({}, 'rtpengine does not answer: new calls go elsewhere, emergencies without it');
     else log.info({}, 'rtpengine answers again');
-    // An emergency whose offer had just got a connection would wait for one more deadline.
-    if (isHung) for (const giveUp of this.#askers) giveUp();
+    // Fail pending commands now; otherwise an emergency whose offer was just sent would wait for another full deadline.
+    if (isHung) for (const giveUp of this.#aborts) giveUp();
   }
 }

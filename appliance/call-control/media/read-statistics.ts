@@ -1,4 +1,4 @@
-/** What rtpengine's answer to `query` says about each leg. Pure. */
+/** Parses per-leg statistics from rtpengine's `query` response. Pure. */
 import type { LegQuality, MediaStatistics } from '../ports/media-port.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -15,7 +15,7 @@ function count(value: unknown): number {
   return typeof value === 'number' ? value : 0;
 }
 
-/** rtpengine gives MOS times ten, jitter in ms, round trips in microseconds. */
+/** rtpengine reports MOS multiplied by ten, jitter in milliseconds and round-trip time in microseconds. */
 function qualityOf(ssrc: unknown): LegQuality | undefined {
   const average = fields(fields(ssrc)['average MOS']);
   const { MOS, jitter, 'round-trip time': roundTrip, 'packet loss': loss } = average;
@@ -30,8 +30,8 @@ function qualityOf(ssrc: unknown): LegQuality | undefined {
 
 export function readStatistics(answer: Fields): MediaStatistics {
   const bySsrc = fields(answer['SSRC']);
-  const legs = Object.entries(fields(answer['tags'])).map(([tag, told]) => {
-    const streams = list(fields(told)['medias']).flatMap((media) => list(media['streams']));
+  const legs = Object.entries(fields(answer['tags'])).map(([tag, tagInfo]) => {
+    const streams = list(fields(tagInfo)['medias']).flatMap((media) => list(media['streams']));
     const packets = streams
       .filter((stream) => Array.isArray(stream['flags']) && stream['flags'].includes('RTP'))
       .reduce((sum, stream) => sum + count(fields(stream['stats'])['packets']), 0);

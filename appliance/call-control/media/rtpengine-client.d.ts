@@ -1,4 +1,4 @@
-/** What is used of rtpengine-client 0.4.12, which has no types of its own. */
+/** Types for the parts of rtpengine-client 0.4.12 that we use; the package has none. */
 declare module 'rtpengine-client' {
   import type { EventEmitter } from 'node:events';
 
@@ -19,7 +19,7 @@ declare module 'rtpengine-client' {
     constructor(options: { readonly url: string; readonly timeout: number });
     send_internal(command: Command, options: object): Promise<unknown>;
     close(): void;
-    /** Connects again 2 s after a close; looked up by name at that moment. */
+    /** Reconnects 2 s after a close. The method is looked up by name at that time, so it can be replaced. */
     _connect: (...args: unknown[]) => void;
   }
 

@@ -1,7 +1,7 @@
 /**
- * The media of calls at the local rtpengine 10.5.3. One rtpengine call for one telephone call, a tag for each leg, a
- * branch for each leg that may answer (docs/adr/0012). Measured with it: `port-latching` keeps the caller's port
- * through every offer and answer, a former party goes on being heard until it is blocked.
+ * Implements `MediaPort` on the local rtpengine 10.5.3. Each telephone call is one rtpengine call, with a tag per leg
+ * and a branch per leg that may answer (docs/adr/0012). Measured: `port-latching` keeps the caller's port across all
+ * offers and answers, and a former party stays audible until it is blocked.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -23,25 +23,28 @@ import { NgPool, type Rank } from './ng-pool.js';
 import { readStatistics } from './read-statistics.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
-  answerOfNobody,
-  asTalk,
+  placeholderAnswer,
+  withSendRecv,
   codecOf,
   completeAnswer,
-  fromDiscardPort,
-  OFFER_OF_NOBODY,
+  withDiscardPort,
+  PLACEHOLDER_OFFER,
   profileOf,
   withOneCodec,
 } from './sdp.js';
 
 export interface RtpengineMediaOptions {
   readonly url: string;
-  /** Name of its interface on this machine's loopback. */
+  /** Name of the rtpengine interface on the loopback address. */
   readonly loopback: string;
-  /** Name of its interface on the service address of a home. */
+  /** Returns the name of the rtpengine interface on a home node's service address. */
   readonly interfaceOf: (home: string) => string;
-  /** Lets rtpengine read what the partner's has written down of a call. @returns false: nothing */
+  /**
+   * Makes rtpengine load the partner's record of a call.
+   * @returns false if there is no such record.
+   */
   readonly readCopy: (mediaCallId: string) => Promise<boolean>;
-  /** Where rtpengine says which keys were pressed (dtmf-log-dest); port 0 takes a free one. */
+  /** The port to which rtpengine sends DTMF events (dtmf-log-dest); 0 picks a free port. */
   readonly dtmfPort: number;
   readonly clock: Clock;
   readonly log: Log;
@@ -56,9 +59,9 @@ const COMMON = {
 } as const;
 
 /**
- * `pad`: keys of 38 and 44 bytes with their "=", without which a strict phone reads 42 of 44 (baresip 1.0.0) and decrypts
- * nothing. Without the others an offer of rtpengine has ciphers that encrypt nothing; `only-...` is ignored (facts
- * section 7).
+ * `pad` adds the base64 "=" padding to keys of 38 and 44 bytes. Without it a strict phone (baresip 1.0.0) reads 42 of
+ * 44 bytes and cannot decrypt. The other flags remove ciphers from rtpengine's offers, which would otherwise include
+ * some that do not encrypt; `only-...` is ignored (facts section 7).
  */
 const SDES = [
   'pad',
@@ -70,13 +73,13 @@ const SDES = [
 
 const TRANSCODED = ['PCMA', 'PCMU', 'G722', 'opus'] as const;
 const TRANSPORTS: Readonly<Record<MediaProfile, string>> = { rtp: 'RTP/AVP', srtp: 'RTP/SAVP' };
-/** Tag of nobody who calls a party. */
-const NOBODY = 'nobody';
-/** Tag of nobody who listens to a call. A party's own would take from it what it hears. */
-const BYSTANDER = 'bystander';
-const LIST_EVERY_MS = 10_000;
-const LIST_AGAIN_MS = 200;
-const ORDER_MS_MAX = 1500;
+/** Tag of the placeholder peer of a leg that has no real one. */
+const PLACEHOLDER_TAG = 'nobody';
+/** Tag of a placeholder subscriber. Unsubscribing a real party's tag would cut off its audio. */
+const DUMMY_SUBSCRIBER_TAG = 'bystander';
+const LIST_INTERVAL_MS = 10_000;
+const LIST_RETRY_MS = 200;
+const CLI_TIMEOUT_MS = 1500;
 const LIST_MAX = 20_000;
 
 function securityOf(profile: MediaProfile): object {
@@ -85,7 +88,7 @@ function securityOf(profile: MediaProfile): object {
 
 function rankOf({ isEmergency, isReplacement }: MediaLeg): Rank {
   if (isEmergency === true) return 'emergency';
-  return isReplacement === true ? 'silentTalk' : 'ordinary';
+  return isReplacement === true ? 'silentCall' : 'ordinary';
 }
 
 function sdpOf(answer: NgAnswer): string {
@@ -97,9 +100,9 @@ export class RtpengineMedia implements MediaPort {
   readonly #options: RtpengineMediaOptions;
   readonly #ng: NgPool;
   readonly #open = new Set<string>();
-  /** Those whose first offer has no answer yet: missing from the list of rtpengine they are not lost. */
+  /** Calls whose first offer is still pending. They are not lost if missing from rtpengine's list. */
   readonly #opening = new Set<string>();
-  #keys: DtmfListener | undefined;
+  #dtmfListener: DtmfListener | undefined;
   #hasBeenReachable = false;
   #returns = 0;
   #isStopped = false;
@@ -113,18 +116,18 @@ export class RtpengineMedia implements MediaPort {
       log,
       onReachable: (isReachable) => {
         onEvent({ kind: 'reachable', isReachable });
-        // A relay that was restarted may have forgotten everything.
+        // After a restart rtpengine may have lost all its calls.
         if (isReachable) void this.#findReturned(this.#hasBeenReachable);
         this.#hasBeenReachable ||= isReachable;
       },
     });
   }
 
-  /** Waits for nothing: rtpengine may come later, and again. */
+  /** Starts without waiting for rtpengine, which may come up later or restart. */
   async start(): Promise<void> {
     const { dtmfPort, log, onEvent } = this.#options;
     this.#ng.open();
-    this.#keys = await openDtmfListener(dtmfPort, log, (press) => {
+    this.#dtmfListener = await openDtmfListener(dtmfPort, log, (press) => {
       if (this.#open.has(press.leg.mediaCallId)) onEvent({ kind: 'dtmf', ...press });
     });
     void this.#watch();
@@ -133,7 +136,7 @@ export class RtpengineMedia implements MediaPort {
   stop(): void {
     this.#isStopped = true;
     this.#ng.close();
-    this.#keys?.close();
+    this.#dtmfListener?.close();
   }
 
   get isReachable(): boolean {
@@ -152,23 +155,26 @@ export class RtpengineMedia implements MediaPort {
     this.#open.add(mediaCallId);
   }
 
-  /** What the calls of this node have there, or should have. */
+  /** The media call IDs that this node's calls have, or should have, in rtpengine. */
   get openCalls(): ReadonlySet<string> {
     return this.#open;
   }
 
-  /** As `rtpengine-ctl active` does it; without it a node that comes back finds its calls nowhere (ADR 42). */
+  /** Equivalent to `rtpengine-ctl active`. Without it, a returning node would find no record of its calls (ADR 42). */
   async takeOver(): Promise<void> {
-    await this.#order('active');
+    await this.#runCli('active');
   }
 
-  /** Should the address come here between the two, the call would be silent: nobody else is waited for (ADR 47). */
+  /**
+   * Deletes the call and reloads it as a replica without waiting for the partner, because the call would be silent if
+   * the address moved here between the two steps (ADR 47).
+   */
   async giveBack(mediaCallId: string): Promise<boolean> {
     const { readCopy, log } = this.#options;
     this.#open.delete(mediaCallId);
     try {
       await this.#ng.send('delete', { 'call-id': mediaCallId }).catch((error: unknown) => {
-        // It has ended it by itself.
+        // MEDIA_REFUSED means that rtpengine has already deleted the call.
         if (!isOperatingError(error, 'MEDIA_REFUSED')) throw error;
       });
       return await readCopy(mediaCallId);
@@ -182,17 +188,20 @@ export class RtpengineMedia implements MediaPort {
     await this.#findLost(false);
   }
 
-  /** @throws MEDIA_UNREACHABLE, MEDIA_REFUSED */
+  /**
+   * Lists rtpengine's own and replicated calls.
+   * @throws MEDIA_UNREACHABLE or MEDIA_REFUSED.
+   */
   async sessions(): Promise<RelaySessions> {
-    return readSessions(await this.#order('list/sessions/all'));
+    return readSessions(await this.#runCli('list/sessions/all'));
   }
 
-  /** What people ask with `rtpengine-ctl`. */
-  async #order(command: string): Promise<string> {
+  /** Runs an `rtpengine-ctl` command over HTTP. */
+  async #runCli(command: string): Promise<string> {
     const address = this.#options.url.replace(/^ws/, 'http');
     try {
       const answer = await fetch(`${address}/cli/${command}`, {
-        signal: AbortSignal.timeout(ORDER_MS_MAX),
+        signal: AbortSignal.timeout(CLI_TIMEOUT_MS),
         // docs/media-relay.md, trap R
         headers: { connection: 'close' },
       });
@@ -205,21 +214,28 @@ export class RtpengineMedia implements MediaPort {
 
   async openAlone(leg: MediaLeg, sdp: string): Promise<string> {
     const { mediaCallId, legTag } = leg;
-    const own = asTalk(withOneCodec(sdp));
-    // One for each codec: nobody who has offered, or has come back with the relay, agrees on another than he had (measured).
-    const nobody = `${NOBODY}-${codecOf(own) ?? ''}`;
-    // A branch of its own: whom the call was offered to meanwhile would lose the keys that he was offered (measured).
-    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': nobody };
+    const own = withSendRecv(withOneCodec(sdp));
+    // One placeholder per codec: a placeholder that has made an offer, or was restored with rtpengine, accepts only its
+    // previous codec (measured).
+    const placeholderTag = `${PLACEHOLDER_TAG}-${codecOf(own) ?? ''}`;
+    // Use a separate branch; otherwise a party that the call is being offered to would lose its offered SRTP keys
+    // (measured).
+    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': placeholderTag };
     const toRtp = {
       ...call,
-      ...this.#placeOf(leg),
+      ...this.#interfaceOptions(leg),
       'transport-protocol': TRANSPORTS.rtp,
       sdp: own,
-      // Keys that a carrier sends as tones are heard, too; who has telephone events is not translated for it (measured).
+      // This also detects in-band DTMF from a carrier, and causes no transcoding for a party that sends telephone
+      // events (measured).
       codec: { transcode: ['telephone-event'] },
     };
-    const answered = answerOfNobody(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
-    const answer = await this.#ng.send('answer', { ...call, 'to-tag': nobody, sdp: answered }, rankOf(leg));
+    const answered = placeholderAnswer(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
+    const answer = await this.#ng.send(
+      'answer',
+      { ...call, 'to-tag': placeholderTag, sdp: answered },
+      rankOf(leg),
+    );
     return completeAnswer(sdpOf(answer), sdp);
   }
 
@@ -227,12 +243,12 @@ export class RtpengineMedia implements MediaPort {
     const { mediaCallId, legTag } = leg;
     const offer = {
       ...COMMON,
-      ...this.#placeOf(leg),
+      ...this.#interfaceOptions(leg),
       ...securityOf(profile),
       'call-id': mediaCallId,
-      'from-tag': NOBODY,
+      'from-tag': PLACEHOLDER_TAG,
       'via-branch': legTag,
-      sdp: OFFER_OF_NOBODY,
+      sdp: PLACEHOLDER_OFFER,
       'transport-protocol': TRANSPORTS[profile],
       codec: { transcode: TRANSCODED },
     };
@@ -241,12 +257,12 @@ export class RtpengineMedia implements MediaPort {
 
   async answerAlone(leg: MediaLeg, sdp: string): Promise<void> {
     const { mediaCallId, legTag } = leg;
-    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': NOBODY };
-    const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: asTalk(sdp) };
+    const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': PLACEHOLDER_TAG };
+    const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: withSendRecv(sdp) };
     await this.#ng.send('answer', answer, rankOf(leg));
   }
 
-  /** As `offerFrom`, between two parties on this machine: it needs no service address. */
+  /** Like `offerFrom`, for two parties on this machine. Needs no service address. */
   async offerInside({ mediaCallId, legTag }: MediaLeg, sdp: string, branch: string): Promise<string> {
     const { loopback } = this.#options;
     return this.#offer(mediaCallId, {
@@ -261,10 +277,10 @@ export class RtpengineMedia implements MediaPort {
 
   async offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string> {
     const { mediaCallId, legTag } = leg;
-    const own = asTalk(withOneCodec(sdp));
+    const own = withSendRecv(withOneCodec(sdp));
     const offer = {
       ...COMMON,
-      ...this.#placeOf(leg),
+      ...this.#interfaceOptions(leg),
       ...securityOf(profile),
       'call-id': mediaCallId,
       'from-tag': legTag,
@@ -290,12 +306,12 @@ export class RtpengineMedia implements MediaPort {
       'from-tag': legTag,
       'to-tag': other.legTag,
       'via-branch': other.legTag,
-      sdp: asTalk(sdp),
+      sdp: withSendRecv(sdp),
     };
-    // The relay counts the packets of who waits for whoever encrypts from the offer on, who counts from his answer on. With another
-    // address it begins anew (docs/media-relay.md, trap N).
-    if (profileOf(sdp) === 'srtp' && leg.isUntold !== true)
-      await this.#ng.send('answer', { ...answered, sdp: fromDiscardPort(answered.sdp) }, rankOf(leg));
+    // rtpengine advances the SRTP counter for the waiting party's packets from the offer onwards, but the receiver
+    // counts from its answer. A change of address resets the counter (docs/media-relay.md, trap N).
+    if (profileOf(sdp) === 'srtp' && leg.isPortUnannounced !== true)
+      await this.#ng.send('answer', { ...answered, sdp: withDiscardPort(answered.sdp) }, rankOf(leg));
     const answer = await this.#ng.send('answer', answered, rankOf(leg));
     if (former !== undefined) await this.#block([former]);
     return completeAnswer(sdpOf(answer), offered);
@@ -303,27 +319,27 @@ export class RtpengineMedia implements MediaPort {
 
   async renew(leg: MediaLeg, sdp: string, other: JoinedLeg | undefined): Promise<string> {
     if (other === undefined) return this.openAlone(leg, sdp);
-    const own = asTalk(withOneCodec(sdp));
+    const own = withSendRecv(withOneCodec(sdp));
     const call = { ...COMMON, 'call-id': leg.mediaCallId };
     const profile = profileOf(other.sdp);
-    const [spoken, ownCodec] = [codecOf(other.sdp), codecOf(own)];
+    const [peerCodec, ownCodec] = [codecOf(other.sdp), codecOf(own)];
     const offer = await this.#ng.send('offer', {
       ...call,
-      ...this.#placeOf(leg),
+      ...this.#interfaceOptions(leg),
       ...securityOf(profile),
       'from-tag': leg.legTag,
       'to-tag': other.leg.legTag,
       sdp: own,
       'transport-protocol': TRANSPORTS[profile],
-      // Not more than is needed: rtpengine 10.5.3 ends with a fault at some of these offers when all codecs are asked for.
-      ...(spoken === undefined || spoken === ownCodec ? {} : { codec: { transcode: [spoken] } }),
+      // Request only the codec needed: rtpengine 10.5.3 crashes on some of these offers if all codecs are requested.
+      ...(peerCodec === undefined || peerCodec === ownCodec ? {} : { codec: { transcode: [peerCodec] } }),
     });
     const answered = await other.answerTo(sdpOf(offer));
     const answer = await this.#ng.send('answer', {
       ...call,
       'from-tag': leg.legTag,
       'to-tag': other.leg.legTag,
-      sdp: asTalk(answered),
+      sdp: withSendRecv(answered),
     });
     return completeAnswer(sdpOf(answer), sdp);
   }
@@ -341,37 +357,48 @@ export class RtpengineMedia implements MediaPort {
   }
 
   async stopPlaying(leg: MediaLeg, others: readonly MediaLeg[]): Promise<void> {
-    // What was played has ended with an offer to the next party; the others are to be heard all the same.
-    await this.#tellIfThere('stopMedia', leg);
+    // Playback may already have ended with an offer to the next party; the other legs must still be unblocked.
+    await this.#sendIfTagExists('stopMedia', leg);
     await this.unblock(others);
   }
 
-  /** What rtpengine 10.5.3 writes for its partner at an offer or answer has the blocks of that moment, and no later change. */
+  /**
+   * The record that rtpengine 10.5.3 writes for its partner has the blocks as of the last offer or answer, and no later
+   * changes.
+   */
   async unblock(legs: readonly MediaLeg[]): Promise<void> {
-    for (const leg of legs) await this.#tellIfThere('unblockMedia', leg);
+    for (const leg of legs) await this.#sendIfTagExists('unblockMedia', leg);
   }
 
-  /** The one order that changes nothing and is written down at once (docs/media-relay.md, trap Q). It finds silent talks. */
-  async writeDown(mediaCallId: string): Promise<void> {
-    await this.#ng.send('unsubscribe', { 'call-id': mediaCallId, 'to-tag': BYSTANDER }, 'silentTalk');
+  /**
+   * `unsubscribe` is the only command that changes nothing yet is saved immediately (docs/media-relay.md, trap Q). It
+   * has raised priority because it is used to detect silent calls.
+   */
+  async persistCall(mediaCallId: string): Promise<void> {
+    await this.#ng.send(
+      'unsubscribe',
+      { 'call-id': mediaCallId, 'to-tag': DUMMY_SUBSCRIBER_TAG },
+      'silentCall',
+    );
   }
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {
     this.#open.delete(mediaCallId);
-    // By call-id alone: with a tag a call that was taken over stays (docs/media-relay.md, trap E).
+    // Identify the call by call-id only: with a tag, a call that was taken over is not deleted (docs/media-relay.md,
+    // trap E).
     const call = { 'call-id': mediaCallId };
     try {
-      // The answer to a delete says nothing of them (measured).
-      const told = await this.#ng.send('query', call);
+      // Query first, because the response to `delete` has no statistics (measured).
+      const queryResponse = await this.#ng.send('query', call);
       await this.#ng.send('delete', call);
-      return readStatistics(told);
+      return readStatistics(queryResponse);
     } catch (error) {
       if (isOperatingError(error, 'MEDIA_REFUSED')) return undefined;
       throw error;
     }
   }
 
-  /** The first offer of a call opens it there. */
+  /** Sends an offer. The first offer of a call creates it in rtpengine. */
   async #offer(mediaCallId: string, offer: object, rank?: Rank): Promise<string> {
     if (!this.#open.has(mediaCallId)) this.#opening.add(mediaCallId);
     this.#open.add(mediaCallId);
@@ -382,18 +409,21 @@ export class RtpengineMedia implements MediaPort {
     }
   }
 
-  #placeOf({ home }: MediaLeg): object {
+  #interfaceOptions({ home }: MediaLeg): object {
     if (home === undefined) return {};
     const place = this.#options.interfaceOf(home);
     return { direction: [place, place] };
   }
 
   async #block(legs: readonly MediaLeg[]): Promise<void> {
-    for (const leg of legs) await this.#tellIfThere('blockMedia', leg);
+    for (const leg of legs) await this.#sendIfTagExists('blockMedia', leg);
   }
 
-  /** An offer to somebody else may have taken the tag of a party that has gone (measured): it is heard by nobody any more. */
-  async #tellIfThere(
+  /**
+   * Ignores a refusal: an offer to another party may have replaced the tag of one that has left (measured), which is
+   * then inaudible anyway.
+   */
+  async #sendIfTagExists(
     command: 'stopMedia' | 'blockMedia' | 'unblockMedia',
     { mediaCallId, legTag }: MediaLeg,
   ): Promise<void> {
@@ -407,22 +437,22 @@ export class RtpengineMedia implements MediaPort {
   async #watch(): Promise<void> {
     const { clock } = this.#options;
     while (!this.#isStopped) {
-      await clock.sleep(LIST_EVERY_MS);
+      await clock.sleep(LIST_INTERVAL_MS);
       await this.#findLost(false);
     }
   }
 
-  /** Until it says what it has: for a moment after its restart it counts as one that hangs. */
+  /** Retries until rtpengine lists its calls, because it briefly counts as hung after a restart. */
   async #findReturned(hasReturned: boolean): Promise<void> {
     this.#returns += 1;
     const turn = this.#returns;
     while (!this.#isStopped && turn === this.#returns && !(await this.#findLost(hasReturned)))
-      await this.#options.clock.sleep(LIST_AGAIN_MS);
+      await this.#options.clock.sleep(LIST_RETRY_MS);
   }
 
   /**
-   * Calls that we have opened and rtpengine does not know: it ended them for want of media, or was restarted.
-   * @returns whether it has said so
+   * Reports calls that we opened but rtpengine no longer has, because their media timed out or it restarted.
+   * @returns Whether the check succeeded.
    */
   async #findLost(hasReturned: boolean): Promise<boolean> {
     const { log, onEvent } = this.#options;

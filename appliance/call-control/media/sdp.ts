@@ -1,19 +1,19 @@
 /**
- * What is read and changed of session descriptions (RFC 8866, RFC 3264); the rest is the relay's. Pure, linear in the
- * length of the text, and nothing a peer writes makes it throw anything but MEDIA_NO_CODEC.
+ * The little SDP parsing and editing (RFC 8866, RFC 3264) that is not left to rtpengine. Pure and linear in the length
+ * of the text. No input from a peer causes an error other than MEDIA_NO_CODEC.
  */
 import { mediaErrors } from './errors.js';
 
-/** More is no offer of a telephone. */
+/** No real phone sends an SDP longer than this. */
 const CHARACTERS_MAX = 20_000;
-/** In the order in which we choose for a party that is alone: what every trunk speaks first. */
+/** Codec preference for a leg without a peer, starting with those that every trunk supports. */
 export const CODECS = ['PCMA', 'PCMU', 'G722', 'opus'] as const;
 /** Payload types that need no rtpmap (RFC 3551 table 4). */
 const STATIC: Readonly<Record<string, string>> = { '0': 'pcmu', '8': 'pcma', '9': 'g722' };
-const KEYS = 'telephone-event';
+const TELEPHONE_EVENT = 'telephone-event';
 
 interface Section {
-  /** `audio` */
+  /** The media type, e.g. `audio`. */
   readonly kind: string;
   readonly port: string;
   readonly protocol: string;
@@ -41,13 +41,14 @@ function parse(sdp: string): Description {
   return { session: lines.slice(0, starts[0] ?? lines.length), media };
 }
 
-/** Lower-case names by payload type. */
+/** Returns lower-case codec names, keyed by payload type. */
 function codecsOf({ formats, lines }: Section): ReadonlyMap<string, string> {
   const named = new Map(formats.map((format) => [format, STATIC[format] ?? '']));
   for (const line of lines) {
     const [, format = '', name = '', rate = ''] = /^a=rtpmap:(\d+) +([\w.-]+)\/(\d+)/.exec(line) ?? [];
-    // Telephone events of another clock belong to another codec (RFC 4733 2.1).
-    if (named.has(format)) named.set(format, `${name}${name === KEYS ? `/${rate}` : ''}`.toLowerCase());
+    // Telephone events with a different clock rate belong to a different codec (RFC 4733 2.1).
+    if (named.has(format))
+      named.set(format, `${name}${name === TELEPHONE_EVENT ? `/${rate}` : ''}`.toLowerCase());
   }
   return named;
 }
@@ -59,20 +60,23 @@ function findFormat(codecs: ReadonlyMap<string, string>, name: string): string |
 const DIRECTION = /^a=(sendrecv|sendonly|recvonly|inactive)$/;
 
 /**
- * For the relay everybody talks: who holds, and whom he holds, it is told by blocking them. It would forget neither where one
- * was held before, nor what is played to him.
+ * Rewrites every direction to sendrecv. Hold is implemented by blocking media instead, because rtpengine would keep
+ * both the earlier hold address and the playback.
  */
-export function asTalk(sdp: string): string {
+export function withSendRecv(sdp: string): string {
   return sdp.replaceAll(/^a=(?:sendonly|recvonly|inactive)(?=\r?$)/gm, 'a=sendrecv');
 }
 
-/** Our last description as an offer to somebody who may have held. */
-export function offerToTalk(ours: string): string {
-  const offer = asTalk(ours);
+/** Turns our last SDP into a sendrecv offer for a party that may have been on hold. */
+export function sendRecvOffer(ours: string): string {
+  const offer = withSendRecv(ours);
   return offer === ours ? ours : offer.split('\r\n').map(nextVersion).join('\r\n');
 }
 
-/** Without keys that are offered beside plain RTP (RFC 8643): the relay would encrypt at the next change, and the phone not. */
+/**
+ * Keeps only the given formats. Also drops crypto lines offered with plain RTP (RFC 8643); otherwise rtpengine would
+ * start encrypting at the next change and the phone would not.
+ */
 function keepFormats(section: Section, kept: readonly string[]): string {
   const { kind, port, protocol, lines } = section;
   const isOfOther = (line: string): boolean => {
@@ -85,7 +89,10 @@ function keepFormats(section: Section, kept: readonly string[]): string {
   return [`m=${kind} ${port} ${protocol} ${kept.join(' ')}`, ...rest].join('\r\n');
 }
 
-/** A key for each packet, and no encryption (RFC 3711 4.2.4): a phone that offers it gets another of its suites, or none. */
+/**
+ * Matches a suite that authenticates but does not encrypt (RFC 3711 4.2.4). A phone that offers it gets another of its
+ * suites, or none.
+ */
 function isNullCipher(line: string): boolean {
   return /^a=crypto:\d+ +NULL_/.test(line);
 }
@@ -97,9 +104,9 @@ function findAudio(description: Description): Section | undefined {
 }
 
 /**
- * The offer as we accept it: its first audio stream with one codec of ours and the keys that go with it. The same
- * offer gives the same every time, so that whoever joins later finds the codec that was agreed on.
- * @throws MEDIA_NO_CODEC
+ * Reduces an offer to its first audio stream, with one supported codec and the matching telephone-event format.
+ * Deterministic, so a party that joins later gets the codec that was agreed.
+ * @throws MEDIA_NO_CODEC if the offer has no supported codec.
  */
 export function withOneCodec(sdp: string): string {
   const description = parse(sdp);
@@ -115,23 +122,23 @@ export function withOneCodec(sdp: string): string {
   return keepCodec(description, audio, format);
 }
 
-/** With the telephone events that go with it. */
+/** Keeps one codec and its matching telephone-event format. */
 function keepCodec({ session }: Description, audio: Section, format: string): string {
   const codecs = codecsOf(audio);
   const rate = codecs.get(format) === 'opus' ? '48000' : '8000';
-  const keys = findFormat(codecs, `${KEYS}/${rate}`);
+  const keys = findFormat(codecs, `${TELEPHONE_EVENT}/${rate}`);
   const kept = keys === undefined ? [format] : [format, keys];
   return `${[...session, keepFormats(audio, kept)].join('\r\n')}\r\n`;
 }
 
 /**
- * What a party speaks: the first codec in its description that we have told it, too. That is the one that we have answered
- * with, or of several that it has answered the one that it prefers (RFC 3264 6.1).
- * @param told what it was offered or answered last; undefined: nothing yet
- * @returns as it is when nothing was agreed on
+ * Reduces a party's SDP to the codec in use: its first codec that is also in the SDP we sent. That is the one we
+ * answered with or, if the party answered with several, its preferred one (RFC 3264 6.1).
+ * @param localSdp The SDP last sent to the party, if any.
+ * @returns The SDP unchanged if no codec has been agreed.
  */
-export function withAgreedCodec(sdp: string, told: string | undefined): string {
-  const [description, ours] = [parse(sdp), findAudio(parse(told ?? ''))];
+export function withAgreedCodec(sdp: string, localSdp: string | undefined): string {
+  const [description, ours] = [parse(sdp), findAudio(parse(localSdp ?? ''))];
   const audio = findAudio(description);
   if (audio === undefined || ours === undefined) return sdp;
   const known = new Set([...codecsOf(ours).values()].filter(isSpeech));
@@ -143,7 +150,7 @@ function isSpeech(name: string): boolean {
   return CODECS.some((codec) => codec.toLowerCase() === name);
 }
 
-/** The first of ours in a description. */
+/** Returns the first supported codec in an SDP. */
 export function codecOf(sdp: string): (typeof CODECS)[number] | undefined {
   const audio = findAudio(parse(sdp));
   const name = audio === undefined ? undefined : [...codecsOf(audio).values()].find(isSpeech);
@@ -151,32 +158,35 @@ export function codecOf(sdp: string): (typeof CODECS)[number] | undefined {
 }
 
 /**
- * An answer for a party that nobody is behind: of one codec, to the discard port of this machine (RFC 863). With
- * 0.0.0.0 the relay would tell the party that it is on hold (measured).
+ * Builds the placeholder peer's answer, with one codec and the local discard port (RFC 863). With 0.0.0.0, rtpengine
+ * would signal hold to the party (measured).
  */
-export function answerOfNobody(offer: string): string {
+export function placeholderAnswer(offer: string): string {
   const audio = findAudio(parse(offer));
   const maps = audio?.lines.filter((line) => /^a=(rtpmap|fmtp):/.test(line)) ?? [];
-  return descriptionOfNobody(audio?.formats ?? ['0'], maps);
+  return placeholderSdp(audio?.formats ?? ['0'], maps);
 }
 
-/** As if the party listened at the port of RFC 863, where whatever comes is thrown away. */
-export function fromDiscardPort(sdp: string): string {
+/** Replaces the audio port with the discard port (RFC 863). */
+export function withDiscardPort(sdp: string): string {
   return sdp.replace(/(?<=^m=audio )[1-9]\d*/m, '9');
 }
 
-/** The same as an offer, for a party that is called before anybody is behind it. */
-export const OFFER_OF_NOBODY = descriptionOfNobody(
+/** The placeholder peer's offer, for a party that is called before it has a real peer. */
+export const PLACEHOLDER_OFFER = placeholderSdp(
   ['8', '101'],
   ['a=rtpmap:8 PCMA/8000', 'a=rtpmap:101 telephone-event/8000'],
 );
 
-/** An offer without the relay: what is sent there is lost until the party is told of somebody else. @param address of ours */
-export function offerOfNobodyAt(address: string): string {
-  return OFFER_OF_NOBODY.replaceAll('127.0.0.1', address);
+/**
+ * Builds an offer that bypasses rtpengine. Media sent to it is discarded until the party gets a new offer.
+ * @param address A local address.
+ */
+export function placeholderOfferAt(address: string): string {
+  return PLACEHOLDER_OFFER.replaceAll('127.0.0.1', address);
 }
 
-function descriptionOfNobody(formats: readonly string[], maps: readonly string[]): string {
+function placeholderSdp(formats: readonly string[], maps: readonly string[]): string {
   return [
     'v=0',
     'o=- 1 1 IN IP4 127.0.0.1',
@@ -190,20 +200,20 @@ function descriptionOfNobody(formats: readonly string[], maps: readonly string[]
   ].join('\r\n');
 }
 
-/** Of an offer: the party is not to hear the other (RFC 3264 8.4; `0.0.0.0` is the old way). */
+/** Whether an offer puts the call on hold (RFC 3264 8.4; `0.0.0.0` is the legacy form). */
 export function isHold(sdp: string): boolean {
   const { session, media } = parse(sdp);
   const audio = media.find(({ kind }) => kind === 'audio');
   const lines = [...session, ...(audio?.lines ?? [])];
-  // What the stream says goes before what the session says.
+  // A media-level attribute overrides the session-level one.
   const direction = lines.filter((line) => DIRECTION.test(line)).pop();
   const isNowhere = lines.some((line) => line.startsWith('c=IN IP4 0.0.0.0'));
   return isNowhere || direction === 'a=sendonly' || direction === 'a=inactive';
 }
 
 /**
- * The answer as it has to look for who offered: a line for each of its streams, those we do not take with port 0
- * (RFC 3264 6), and the direction that fits.
+ * Makes an answer match its offer: one m-line per offered stream, with port 0 for rejected streams (RFC 3264 6), and
+ * the complementary direction.
  */
 export function completeAnswer(answer: string, offer: string): string {
   const offered = parse(offer);
@@ -229,7 +239,7 @@ function answerDirection({ session }: Description, { lines }: Section): string {
   return said === 'a=inactive' ? 'inactive' : 'sendrecv';
 }
 
-/** Suite and key, as `AES_CM_128_HMAC_SHA1_80 inline:...`, by tag (RFC 4568 4). */
+/** Returns suite and key, e.g. `AES_CM_128_HMAC_SHA1_80 inline:...`, keyed by crypto tag (RFC 4568 4). */
 function keysOf({ lines }: Section): ReadonlyMap<string, string> {
   const keys = lines.flatMap((line) => {
     const [, tag = '', key = ''] = /^a=crypto:(\d+) +(\S+ +\S+)/.exec(line) ?? [];
@@ -239,15 +249,17 @@ function keysOf({ lines }: Section): ReadonlyMap<string, string> {
 }
 
 /**
- * Whether a party was told the other's own key: the relay then passes on what is encrypted, and counts nothing.
- * @param told what it was offered or answered last @param other what the other party has offered or answered
+ * Whether a party was given the other party's own SRTP key. rtpengine then forwards the encrypted packets unchanged and
+ * keeps no counters.
+ * @param localSdp The SDP last sent to the party.
+ * @param other The other party's offer or answer.
  */
-export function isSealedThrough(told: string, other: string): boolean {
+export function isSrtpPassthrough(localSdp: string, other: string): boolean {
   const own = new Set(bareKeysOf(other));
-  return bareKeysOf(told).some((key) => own.has(key));
+  return bareKeysOf(localSdp).some((key) => own.has(key));
 }
 
-/** Without lifetime and padding, which each side writes as it likes. */
+/** Returns the keys without lifetime and padding, which each side formats differently. */
 function bareKeysOf(sdp: string): readonly string[] {
   const audio = findAudio(parse(sdp));
   const keys = audio === undefined ? [] : [...keysOf(audio).values()];
@@ -255,12 +267,11 @@ function bareKeysOf(sdp: string): readonly string[] {
 }
 
 /**
- * Whether a party that knows `told` would decrypt what follows from `now` all the same: of all suites that both name only the one
- * in use counts.
- * @param theirs its own last description, which has that suite, too
+ * Whether a party that received `localSdp` can still decrypt media described by `now`. Only the suite in use is compared.
+ * @param theirs The party's own last SDP, which also contains that suite.
  */
-export function isSameKey(theirs: string, told: string, now: string): boolean {
-  const [before, after] = [bareKeysOf(told), bareKeysOf(now)];
+export function isSameKey(theirs: string, localSdp: string, now: string): boolean {
+  const [before, after] = [bareKeysOf(localSdp), bareKeysOf(now)];
   const used = bareKeysOf(theirs)
     .map(suiteOf)
     .find((suite) => before.some((key) => suiteOf(key) === suite));
@@ -272,7 +283,10 @@ function suiteOf(key: string): string {
   return key.split(' ', 1)[0] ?? '';
 }
 
-/** The key that we send with, under the tag of the new offer; undefined when the party's own key is not there any more. */
+/**
+ * Returns our current key as a crypto line with the new offer's tag; undefined if the offer no longer has the party's
+ * current key.
+ */
 function findSameKey(ours: Section, before: Section, offered: Section): string | undefined {
   for (const theirs of keysOf(before).values()) {
     const own = [...keysOf(ours).values()].find((key) => suiteOf(key) === suiteOf(theirs));
@@ -284,15 +298,19 @@ function findSameKey(ours: Section, before: Section, offered: Section): string |
 }
 
 /**
- * The answer to an offer in which a party changes nothing but the direction, as phones do when they hold and take back: the
- * relay need not hear of it, and a codec that it translates stays as it is.
- * @param ours what we have offered or answered the party last
- * @param before what the party has offered or answered last
- * @returns undefined: something else is different
+ * Answers an offer that changes only the direction, as phones send for hold and resume. rtpengine is not involved, so
+ * transcoding is unaffected.
+ * @param ours The SDP last sent to the party.
+ * @param before The party's previous offer or answer.
+ * @returns undefined if anything else has changed.
  */
 export function answerSameMedia(ours: string, before: string, offer: string): string | undefined {
   const own = parse(ours);
-  const [ownAudio, past, audio] = [findAudio(own), findPlacedAudio(before), findPlacedAudio(offer)];
+  const [ownAudio, past, audio] = [
+    findAudio(own),
+    findAudioWithEndpoint(before),
+    findAudioWithEndpoint(offer),
+  ];
   if (ownAudio === undefined || past === undefined || past.place !== audio?.place) return undefined;
   const formats = findSameFormats(ownAudio, past, audio);
   const key = audio.protocol.includes('SAVP') ? findSameKey(ownAudio, past, audio) : '';
@@ -302,8 +320,8 @@ export function answerSameMedia(ours: string, before: string, offer: string): st
   return completeAnswer([...own.session.map(nextVersion), section].join('\r\n'), offer);
 }
 
-/** With where it is to be sent, and how. */
-function findPlacedAudio(sdp: string): (Section & { readonly place: string }) | undefined {
+/** Returns the audio section with its protocol, port and connection address. */
+function findAudioWithEndpoint(sdp: string): (Section & { readonly place: string }) | undefined {
   const description = parse(sdp);
   const audio = findAudio(description);
   if (audio === undefined) return undefined;
@@ -311,29 +329,32 @@ function findPlacedAudio(sdp: string): (Section & { readonly place: string }) | 
   return { ...audio, place: `${audio.protocol} ${audio.port} ${connection ?? ''}` };
 }
 
-/** The codec that is spoken now, and its keys; undefined when the party no longer offers all of it. */
+/**
+ * Returns the payload types of the current codec and its telephone events; undefined if the party no longer offers all
+ * of them.
+ */
 function findSameFormats(ours: Section, before: Section, offered: Section): readonly string[] | undefined {
   const [own, now] = [codecsOf(ours), codecsOf(offered)];
   const agreed = [...codecsOf(before)].filter(([format, name]) => own.get(format) === name);
-  const spoken = agreed.find(([, name]) => !name.startsWith(KEYS))?.[1];
-  const kept = agreed.filter(([, name]) => name === spoken || name.startsWith(KEYS));
+  const spoken = agreed.find(([, name]) => !name.startsWith(TELEPHONE_EVENT))?.[1];
+  const kept = agreed.filter(([, name]) => name === spoken || name.startsWith(TELEPHONE_EVENT));
   const isOffered = kept.every(([format, name]) => now.get(format) === name);
   return spoken !== undefined && isOffered ? kept.map(([format]) => format) : undefined;
 }
 
-/** RFC 3264 8: a description that has changed has the next version. */
+/** Increments the version in an `o=` line, as required for a changed SDP (RFC 3264 8). */
 function nextVersion(line: string): string {
   const [, head = '', version = '', rest = ''] = /^(o=\S+ \S+ )(\d{1,15})( .*)$/.exec(line) ?? [];
   return head === '' ? line : `${head}${String(Number(version) + 1)}${rest}`;
 }
 
-/** Whether two descriptions of ours tell a party to send its sound to different ports. */
+/** Whether two local SDPs have different audio ports. */
 export function isAtOtherPort(one: string, other: string): boolean {
   const [port, otherPort] = [one, other].map((sdp) => /^m=audio ([1-9]\d*)/m.exec(sdp)?.[1]);
   return port !== undefined && otherPort !== undefined && port !== otherPort;
 }
 
-/** Whether a party wants its RTP encrypted. */
+/** Returns the RTP profile that a party's SDP uses. */
 export function profileOf(sdp: string): 'rtp' | 'srtp' {
   return findAudio(parse(sdp))?.protocol.includes('SAVP') === true ? 'srtp' : 'rtp';
 }

@@ -1,6 +1,6 @@
 /**
- * A party of a call that is this process: it sends a tone and listens for another one. By it a way is known to carry
- * speech, and not only signalling. PCMA, 20 ms (RFC 3551).
+ * An in-process RTP endpoint that sends one tone and listens for another, to verify that a path carries audio as well
+ * as signalling. Uses PCMA with 20 ms packets (RFC 3551).
  */
 import { createSocket, type Socket } from 'node:dgram';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
@@ -10,7 +10,7 @@ import { findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
 const HEADER_BYTES = 12;
 const PCMA = 8;
 const FRAME_MS = 20;
-/** Frames with the tone, of which a second has fifty. */
+/** Number of frames, at fifty per second, in which a tone must be detected. */
 const HEARD_MIN = 10;
 
 export class ToneParty {
@@ -22,7 +22,7 @@ export class ToneParty {
   #timestamp: number;
   #timer: Timer | undefined;
 
-  /** The SDP of this party, offer and answer alike. */
+  /** This endpoint's SDP, used as both offer and answer. */
   readonly sdp: string;
 
   private constructor(socket: Socket, address: string, hz: number, clock: Clock, rng: Rng) {
@@ -50,7 +50,12 @@ export class ToneParty {
     });
   }
 
-  /** @param address of this node @param hz multiple of 50 from 300 to 3400 @throws the system's error */
+  /**
+   * Opens an endpoint on a free port.
+   * @param address An address of this node.
+   * @param hz A multiple of 50 from 300 to 3400.
+   * @throws The system error if the socket cannot be bound.
+   */
   static async open(address: string, hz: number, clock: Clock, rng: Rng): Promise<ToneParty> {
     const socket = createSocket('udp4');
     await new Promise<void>((resolve, reject) => {
@@ -58,13 +63,13 @@ export class ToneParty {
       socket.bind(0, address, resolve);
     });
     socket.removeAllListeners('error');
-    // What cannot be sent is not heard, and that is what is found out.
+    // Ignore send errors: the tone is then not detected, which is the test result.
     socket.on('error', () => undefined);
     return new ToneParty(socket, address, hz, clock, rng);
   }
 
-  /** Sends its tone to where this SDP says, until it is closed. */
-  speakTo(sdp: string): void {
+  /** Sends the tone to the address in this SDP until the endpoint is closed. */
+  sendToneTo(sdp: string): void {
     const address = /^c=IN IP4 (\S+)/m.exec(sdp)?.[1];
     const port = Number(/^m=audio (\d+) /m.exec(sdp)?.[1] ?? 0);
     if (address === undefined || port === 0 || port > 65_535 || this.#timer !== undefined) return;
@@ -79,7 +84,7 @@ export class ToneParty {
     send();
   }
 
-  /** Whether it was long enough to be no accident. */
+  /** Whether the tone was detected for long enough to rule out noise. */
   hears(hz: number): boolean {
     return (this.#heard.get(hz) ?? 0) >= HEARD_MIN;
   }

@@ -1,41 +1,41 @@
 /**
- * What call control asks of the media relay. One *media call* belongs to one telephone call from its first answer to
- * its end; a *leg* is one party of it. The caller's ports stay the same whoever the other party is, so that going from
- * the queue to a seat, or from a seat to another, costs the caller no re-INVITE.
+ * The interface from call control to the media relay. A *media call* belongs to one telephone call from its first
+ * answer to its end; a *leg* is one of its parties. The caller's ports stay the same when the other party changes, so
+ * moving from the queue to a seat, or between seats, needs no re-INVITE to the caller.
  *
- *     openAlone(A)            A hears what is played; nobody is behind it
- *     offerAlone(B) -> SDP    for the INVITE to somebody who is called before anybody is behind him; then answerAlone(B)
- *     offerFrom(A) -> SDP     for the INVITE to a seat; again for the next seat, or with another profile
- *     joinTo(A, B, SDP of B)  A and B hear each other; whoever was there before is out
- *     renew(A)                A has changed its address or its codecs
- *     close()                 everything of this call is gone
+ *     openAlone(A)            A hears playback and has no peer
+ *     offerAlone(B) -> SDP    for an INVITE to B before it has a peer; followed by answerAlone(B)
+ *     offerFrom(A) -> SDP     for an INVITE to a seat; repeated for the next seat or another profile
+ *     joinTo(A, B, SDP of B)  bridges A and B, replacing A's previous peer
+ *     renew(A)                A has changed its address or codecs
+ *     close()                 deletes the media call
  *
- * Every method ends within its deadline and rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_NO_ANSWER,
- * MEDIA_REFUSED, MEDIA_NO_CODEC: no codec in common) and can be asked again with the same arguments.
+ * Every method has a deadline, rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_NO_ANSWER, MEDIA_REFUSED, or
+ * MEDIA_NO_CODEC if there is no common codec) and is safe to retry with the same arguments.
  */
 
-/** How a leg's RTP travels. srtp: SDES (RFC 4568), no NULL suites, no DTLS. */
+/** The RTP profile of a leg. `srtp` means SDES (RFC 4568), without NULL suites or DTLS. */
 export type MediaProfile = 'rtp' | 'srtp';
 
 export interface MediaLeg {
-  /** Random, of one call; never a SIP Call-ID, and never used again (docs/media-relay.md, trap D). */
+  /** A random ID of the media call. Never a SIP Call-ID and never reused (docs/media-relay.md, trap D). */
   readonly mediaCallId: string;
-  /** Random, of one leg of it. */
+  /** The tag that identifies the leg within the media call. */
   readonly legTag: string;
-  /** At whose service address its media is, so that both move together; absent: at this node's own. */
+  /** Home node ID of the service address that carries the media, so that both move together. Defaults to this node. */
   readonly home?: string;
-  /** What others have ordered waits while the relay is busy. */
+  /** While rtpengine is busy, this call's commands go ahead of all others. */
   readonly isEmergency?: boolean;
-  /** The same, after emergencies, for a call that takes the place of one in which those who talk hear nothing. */
+  /** Next in priority after emergencies: this media call replaces one in which the parties hear nothing. */
   readonly isReplacement?: boolean;
-  /** The party knows no port of this call yet, and so has sent nothing there; absent: it may have. */
-  readonly isUntold?: boolean;
+  /** True if the party does not know any port of this media call yet and so cannot have sent packets to it. */
+  readonly isPortUnannounced?: boolean;
 }
 
 export interface LegStatistics {
-  /** Received from the leg. */
+  /** Packets received from the leg. */
   readonly packets: number;
-  /** What RTCP told (RFC 3550 6.4), averaged; undefined when it told nothing. */
+  /** Averages from RTCP reports (RFC 3550 6.4); undefined if there were none. */
   readonly quality: LegQuality | undefined;
 }
 
@@ -47,81 +47,98 @@ export interface LegQuality {
   readonly lossPercent: number;
 }
 
-/** By the tag of the leg. */
+/** Statistics keyed by leg tag. */
 export type MediaStatistics = Readonly<Record<string, LegStatistics>>;
 
 export type MediaEvent =
-  /** A key that was pressed (RFC 4733), once, at its end. */
+  /** A DTMF digit (RFC 4733), reported once when it ends. */
   | { readonly kind: 'dtmf'; readonly leg: MediaLeg; readonly key: string; readonly durationMs: number }
-  /** The relay has ended this call by itself: no media for too long, or it was restarted and knows nothing. */
+  /** rtpengine no longer has this call: the media timed out, or rtpengine restarted without it. */
   | { readonly kind: 'lost'; readonly mediaCallId: string }
-  /** It was away and is there again, with these calls as it had written them down. */
+  /** rtpengine is reachable again and has restored these calls from its saved state. */
   | { readonly kind: 'returned'; readonly mediaCallIds: readonly string[] }
   | { readonly kind: 'reachable'; readonly isReachable: boolean };
 
 export interface PlayOptions {
-  /** Absolute path of a WAV file that the relay can read. */
+  /** Absolute path of a WAV file that rtpengine can read. */
   readonly file: string;
-  /** Undefined: once. */
+  /** Plays once if undefined. */
   readonly repeatTimes?: number;
 }
 
 export interface JoinedLeg {
   readonly leg: MediaLeg;
-  /** With the one codec that it speaks. */
+  /** The leg's SDP, reduced to the one codec that it uses. */
   readonly sdp: string;
-  /** Called with the offer that the relay makes for it now, which it is told only when the key is another. @returns its description */
+  /**
+   * Receives rtpengine's new offer for this leg, which is sent to the leg only if the SRTP key has changed.
+   * @returns The leg's SDP.
+   */
   readonly answerTo: (offer: string) => Promise<string>;
 }
 
 export interface Playing {
-  /** Of one time. */
+  /** Duration of one repetition. */
   readonly lengthMs: number;
 }
 
 export interface MediaPort {
-  /** It is there and does not answer: whoever can be served elsewhere should be. */
+  /** True if rtpengine is connected but not responding. Calls that can be served elsewhere should be sent there. */
   readonly isHung: boolean;
-  /** How long the slowest order since the last reading has taken, or takes by now. One reader only. */
+  /**
+   * Returns the duration of the slowest command, finished or pending, since the previous read. Supports only one
+   * reader.
+   */
   readSlownessMs(): number;
-  /** A call that another process has opened is one of ours now. */
+  /** Takes ownership of a media call that another process opened. */
   adopt(mediaCallId: string): void;
-  /** Everybody may be heard: a copy of a call may remember that somebody was not, at its last change of media. */
+  /** Unblocks the legs' media. A replica of the call may still have a block from its last media change. */
   unblock(legs: readonly MediaLeg[]): Promise<void>;
-  /** The relay writes down at once how far the streams of the call are, unless its Redis is ill; the partner's copy is made anew of that. */
-  writeDown(mediaCallId: string): Promise<void>;
-  /** The copies of the partner's calls, which are relayed already, are calls of this node, and written down. */
+  /**
+   * Makes rtpengine save the call's stream counters now, unless its Redis is failing. The partner's replica is rebuilt
+   * from them.
+   */
+  persistCall(mediaCallId: string): Promise<void>;
+  /**
+   * Turns the replicas of the partner's calls, whose media is already being relayed, into local calls and saves them.
+   */
   takeOver(): Promise<void>;
   /**
-   * The relay has a call for its own that goes on at the partner: it forgets it, and is told to read the partner's record. Never
-   * rejects. @returns false: there is none, or the relay could not be told; the partner has to tell of the call
+   * Makes rtpengine drop a call that it still owns but that now runs on the partner, and load the partner's record
+   * instead. Never rejects.
+   * @returns false if there is no such record or rtpengine could not be notified; the partner must then publish the
+   *   call again.
    */
   giveBack(mediaCallId: string): Promise<boolean>;
-  /** Tells as `lost` whatever calls the relay does not have, which it otherwise looks for every 10 s. Never rejects. */
+  /** Emits `lost` for every call that rtpengine no longer has. This check otherwise runs every 10 s. Never rejects. */
   findLost(): Promise<void>;
   /**
-   * Answers an offer by ourselves.
-   * @param sdp the offer of the leg @returns the answer for the leg, with one audio codec and telephone-event
+   * Answers an offer locally, without a peer.
+   * @param sdp The leg's offer.
+   * @returns The answer for the leg, with one audio codec and telephone-event.
    */
   openAlone(leg: MediaLeg, sdp: string): Promise<string>;
-  /** @returns an offer for a leg that nobody is behind yet, with every codec we can make of it */
+  /** Creates an offer, with every supported codec, for a leg that has no peer yet. */
   offerAlone(leg: MediaLeg, profile: MediaProfile): Promise<string>;
-  /** The leg has answered such an offer. @param sdp what it answered */
+  /**
+   * Applies the leg's answer to an offer from `offerAlone`.
+   * @param sdp The leg's answer.
+   */
   answerAlone(leg: MediaLeg, sdp: string): Promise<void>;
   /**
-   * An offer for somebody who may become the other party of `leg`. Nothing changes for `leg`.
-   * @param sdp what `leg` offered last
-   * @param branch the tag that the other party will have
-   * @returns an offer with every codec we can make of it, under `profile`
+   * Creates an offer for a party that may become the peer of `leg`. Nothing changes for `leg`.
+   * @param sdp The last offer of `leg`.
+   * @param branch The tag that the other party will have.
+   * @returns An offer under `profile` with every supported codec.
    */
   offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string>;
   /**
-   * The other party has answered such an offer: from now on both hear each other.
-   * @param offered what `leg` offered last
-   * @param other its tag is the branch of the offer
-   * @param answer what it answered
-   * @param former who was the other party before, and is not heard any more
-   * @returns the answer for `leg`; to be sent only if it has none yet
+   * Bridges `leg` with a party that has answered an offer from `offerFrom`.
+   * @param offered The last offer of `leg`.
+   * @param other The new peer; its tag is the branch of the offer.
+   * @param answer The new peer's answer.
+   * @param former The previous peer, which is disconnected.
+   * @returns The answer for `leg`, to be sent only if it has not been answered yet.
    */
   joinTo(
     leg: MediaLeg,
@@ -131,15 +148,23 @@ export interface MediaPort {
     former: MediaLeg | undefined,
   ): Promise<string>;
   /**
-   * A party has offered anew: another address, other codecs. Of hold the relay hears nothing (docs/adr/0027).
-   * @param other with whom it is joined; undefined: it is alone
-   * @returns the answer for `leg`
+   * Applies a new offer from a party, such as a new address or codecs. Hold is not passed on to rtpengine
+   * (docs/adr/0027).
+   * @param other The bridged peer, if any.
+   * @returns The answer for `leg`.
    */
   renew(leg: MediaLeg, sdp: string, other: JoinedLeg | undefined): Promise<string>;
-  /** @param leg who hears it @param others are not heard meanwhile; `leg` may be one of them */
+  /**
+   * Plays an audio file.
+   * @param leg The leg that hears it.
+   * @param others Legs whose media is blocked meanwhile; may include `leg`.
+   */
   play(leg: MediaLeg, others: readonly MediaLeg[], options: PlayOptions): Promise<Playing>;
-  /** Ends what is played, and `others` are heard again. */
+  /** Stops playback and unblocks `others`. */
   stopPlaying(leg: MediaLeg, others: readonly MediaLeg[]): Promise<void>;
-  /** Idempotent. @returns undefined when the relay did not know it any more */
+  /**
+   * Deletes the media call. Idempotent.
+   * @returns Its statistics, or undefined if rtpengine no longer had it.
+   */
   close(mediaCallId: string): Promise<MediaStatistics | undefined>;
 }

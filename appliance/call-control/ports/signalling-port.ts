@@ -1,12 +1,12 @@
 /**
- * What call control asks of SIP, and what it hears. A *leg* is one dialog, or an INVITE that may become one, under the
- * id that call control gives it. No method waits for the network and none throws for what the network does: what came
- * of it is told to the listener.
+ * The interface between call control and SIP. A *leg* is a dialog, or an INVITE that may become one, identified by an
+ * ID that call control assigns. Methods do not block on the network or throw on network errors; outcomes are reported
+ * to the listener.
  */
 
-/** What the other side says before it answers: its ringing tone, or why nobody can be reached (RFC 3960). */
+/** Media that the callee sends before answering, such as ringback or an announcement (RFC 3960). */
 export interface EarlyMedia {
-  /** 183 or 180: with the latter a phone may ring by itself. */
+  /** 183 or 180. With 180 a phone may generate its own ringback. */
   readonly status: number;
   readonly sdp: string;
 }
@@ -23,33 +23,33 @@ export interface IncomingCall {
   readonly sipCallId: string;
   readonly legId: string;
   readonly source: Source;
-  /** At which the peer listens, by its own word: over a connection the port of `source` is any one. */
+  /** The port on which the peer says it listens. On a connection, the port in `source` is ephemeral. */
   readonly listeningPort: number;
-  /** Address of ours that it came to. */
+  /** The local address on which the INVITE arrived. */
   readonly localAddress: string;
-  /** Whose password the engine has checked; undefined for peers that are not asked. */
+  /** The user that the engine authenticated; undefined for peers that are not challenged. */
   readonly user: string | undefined;
   /** User part of the Request-URI. */
   readonly dialled: string;
-  /** User part of To: what was dialled, when the Request-URI is our own Contact at a carrier. */
+  /** User part of To. This is the dialled number when the Request-URI is our own Contact at a carrier. */
   readonly to: string;
-  /** What the peer says about itself: P-Asserted-Identity, else From; empty: nothing. Believed of trunks only. */
+  /** The caller number from P-Asserted-Identity, else From; empty if absent. Trusted only from trunks. */
   readonly claimedNumber: string;
-  /** The caller wants it to be shown to nobody. */
+  /** Whether the caller requested privacy. */
   readonly isPrivate: boolean;
-  /** Empty when the offer is to come from us (RFC 3261 13.2.1). */
+  /** Empty if we must make the offer (RFC 3261 13.2.1). */
   readonly sdp: string;
-  /** He has sent something else, and wants it to be understood (RFC 3261 8.2.3). */
+  /** The INVITE has a mandatory body that is not SDP (RFC 3261 8.2.3). */
   readonly isUnreadable?: boolean;
-  /** The call in which it is to take somebody's place (RFC 3891). */
+  /** The dialog named in the Replaces header (RFC 3891). */
   readonly replaced?: ReplacedDialog | undefined;
-  /** How long it has been here already: more than some milliseconds when there is too much to do. */
+  /** Time since the engine received the INVITE. More than a few milliseconds indicates overload. */
   readonly waitedMs: number;
 }
 
 export interface RegisterContact {
   readonly uri: string;
-  /** Undefined: nothing was said (RFC 3261 10.2.1.1). */
+  /** Undefined if the request gives no expiry (RFC 3261 10.2.1.1). */
   readonly expiresSeconds: number | undefined;
   /** `+sip.instance` and `reg-id` (RFC 5626); two flows of one phone share the instance. */
   readonly instance: string | undefined;
@@ -57,11 +57,11 @@ export interface RegisterContact {
 }
 
 export interface RegisterRequest {
-  /** Whose password it has. */
+  /** The authenticated user. */
   readonly user: string;
-  /** User part of To: whose phone it says that it is. */
+  /** User part of To: the address of record being registered. */
   readonly aor: string;
-  /** `Contact: *` with `Expires: 0`: all of them go. */
+  /** `Contact: *` with `Expires: 0`, which removes all bindings. */
   readonly isRemoveAll: boolean;
   readonly contacts: readonly RegisterContact[];
   readonly sipCallId: string;
@@ -71,35 +71,36 @@ export interface RegisterRequest {
 
 export interface RegisterAnswer {
   readonly status: number;
-  /** Of a 423. */
+  /** The Min-Expires value of a 423 response. */
   readonly minExpiresSeconds?: number;
-  /** What is registered now (RFC 3261 10.3 step 8). */
+  /** The current bindings (RFC 3261 10.3 step 8). */
   readonly contacts: readonly { readonly uri: string; readonly expiresSeconds: number }[];
 }
 
-/** What a Replaces names, as the phone writes it (RFC 3891 6.1). */
+/** The dialog named in a Replaces header, with the tags as the phone sent them (RFC 3891 6.1). */
 export interface ReplacedDialog {
   readonly sipCallId: string;
   readonly toTag: string;
   readonly fromTag: string;
 }
 
-/** Whom a REFER points at (RFC 3515). */
+/** The target of a REFER (RFC 3515). */
 export interface Referral {
   /** User part of the Refer-To URI. */
   readonly number: string;
-  /** Of an attended transfer: the dialog in which the party was consulted. */
+  /** For an attended transfer, the consultation dialog. */
   readonly replaced: ReplacedDialog | undefined;
 }
 
 export type LegEvent =
   | { readonly kind: 'ringing'; readonly legId: string; readonly early?: EarlyMedia }
-  /** Whoever is called has not said a word yet, not even 100: told every 2 s until he does. */
+  /** The callee has sent no response yet, not even 100. Repeated every 2 s until it does. */
   | { readonly kind: 'unheard'; readonly legId: string }
   | { readonly kind: 'answered'; readonly legId: string; readonly sdp: string }
   /**
-   * @property status of the final response; 408: nobody said anything
-   * @property forwardTo number to which a phone that was rung sends its callers
+   * An outgoing leg has failed.
+   * @property status The final response status; 408 if there was no response.
+   * @property forwardTo The number to which the phone redirected the call.
    */
   | {
       readonly kind: 'failed';
@@ -107,54 +108,72 @@ export type LegEvent =
       readonly status: number;
       readonly forwardTo?: string | undefined;
     }
-  /** A key, by INFO (application/dtmf-relay); those in the media are the relay's to tell. */
+  /** A DTMF digit sent by INFO (application/dtmf-relay). rtpengine reports digits sent in RTP. */
   | { readonly kind: 'key'; readonly legId: string; readonly key: string }
-  /** Hung up, cancelled, or given up by the engine. @property cause `Reason` text, for the record */
+  /**
+   * The leg was hung up, cancelled or abandoned by the engine.
+   * @property cause The `Reason` text, for the CDR.
+   */
   | {
       readonly kind: 'ended';
       readonly legId: string;
       readonly cause: string;
-      /** Nobody has hung up: the way to him is gone, or the other side has forgotten the call. */
+      /** The leg was dropped rather than hung up: the party is unreachable or no longer knows the dialog. */
       readonly isLost?: boolean;
     };
 
 export interface SignallingListener {
   /**
-   * @param sipCallId of the INVITE; one that an earlier process has had comes again
-   * @param isRelayed the partner's engine sent it, because nobody answers there
-   * @returns the id of the call; its first leg is `<call id>-0`
+   * Assigns a call ID to an incoming INVITE.
+   * @param sipCallId Call-ID of the INVITE, which may be a redelivery of one that an earlier process received.
+   * @param isRelayed Whether the partner's engine forwarded it because no application answered there.
+   * @returns The call ID; the first leg is `<call id>-0`.
    */
   callIdFor(sipCallId: string, isRelayed: boolean): string;
   onIncoming(call: IncomingCall): void;
   onLeg(event: LegEvent): void;
   /**
-   * @param ours what the party was offered or answered last
-   * @returns the answer, or the status with which it is refused
+   * Handles an SDP offer in a re-INVITE or UPDATE.
+   * @param ours The SDP last sent on this leg.
+   * @returns The SDP answer, or the status with which to reject the request.
    */
   onRenegotiation(
     legId: string,
     sdp: string,
     ours: string,
   ): Promise<{ readonly sdp: string } | { readonly status: number }>;
-  /** @returns who we are for the carrier of the party; undefined for a phone, and for a carrier that wants no password */
+  /** Returns our credentials for the leg's carrier; undefined for a phone or for a carrier that requires none. */
   credentialsFor(legId: string): Credentials | undefined;
-  /** The party asks what we offer. @param ours as above @returns the offer; its answer comes as an offer of the party would */
+  /**
+   * Handles a re-INVITE without SDP.
+   * @param ours The SDP last sent on this leg.
+   * @returns Our offer. The party's answer is delivered as if it were an offer.
+   */
   onOfferAsked(ours: string): string;
-  /** @returns status of the answer to the REFER: 202, or why not */
+  /**
+   * Handles a REFER.
+   * @returns The response status: 202 or an error.
+   */
   onReferral(legId: string, referral: Referral): number;
   onRegister(request: RegisterRequest): RegisterAnswer;
-  /** A phone wants to be told. @property target user part of the Request-URI @returns 202, or a refusal */
+  /**
+   * Authorises a SUBSCRIBE. `target` is the user part of the Request-URI.
+   * @returns The response status: 202 or an error.
+   */
   onSubscribe(asked: {
     readonly user: string | undefined;
     readonly target: string;
     readonly event: string;
   }): number;
-  /** It is to be told at once. @param isResumed by another process, or at the partner, it has been told before */
+  /**
+   * A subscription is active and needs an immediate NOTIFY.
+   * @param isResumed Whether another process or the partner has already sent NOTIFYs on it.
+   */
   onSubscribed(subscriptionId: string, target: string, event: string, isResumed: boolean): void;
-  /** It is to be told everything once more. */
+  /** A subscription was refreshed and needs the full state again. */
   onRefreshed(subscriptionId: string): void;
   onUnsubscribed(subscriptionId: string): void;
-  /** The engine is there, or is gone. */
+  /** The connection to the SIP engine went up or down. */
   onEngine(isConnected: boolean): void;
 }
 
@@ -163,7 +182,7 @@ export interface Credentials {
   readonly password: string;
 }
 
-/** What a subscription is told. */
+/** The body of a NOTIFY. */
 export interface Notice {
   readonly contentType: string;
   readonly body: string;
@@ -174,11 +193,13 @@ export interface OutgoingRegistration {
   readonly registrar: string;
   readonly aor: string;
   readonly contact: string;
-  /** Address of ours to send from. */
+  /** The local address to send from. */
   readonly localAddress: string;
   readonly expiresSeconds: number;
   readonly credentials: Credentials | undefined;
-  /** The same for all registrations of one Contact, the number higher each time (RFC 3261 10.2). */
+  /**
+   * The Call-ID stays the same for all registrations of a Contact, and the CSeq increases each time (RFC 3261 10.2).
+   */
   readonly sipCallId: string;
   readonly cseq: number;
 }
@@ -186,108 +207,123 @@ export interface OutgoingRegistration {
 export interface OutgoingCall {
   readonly legId: string;
   /**
-   * Devices ring at the same time; of one device the next contact is tried when the one before cannot be reached.
-   * SIP URIs.
+   * SIP URIs grouped by device. Devices ring in parallel; a device's next contact is tried if the previous one is
+   * unreachable.
    */
   readonly devices: readonly (readonly string[])[];
   readonly sdp: string;
-  /** Address of ours to call from; undefined: whichever is here. */
+  /** The local address to call from; undefined for any address that this node holds. */
   readonly localAddress: string | undefined;
-  /** Shown to whoever is called: a number or an extension, and a name for its display. */
+  /** The caller ID shown to the callee: a number or extension, and a display name. */
   readonly from: { readonly number: string; readonly name: string | undefined };
-  /** Further headers by name. */
+  /** Additional headers, keyed by name. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Of a trunk that asks for it. */
+  /** Credentials for a trunk that requires authentication. */
   readonly credentials: Credentials | undefined;
-  /** Without a final response for so long it has failed: with 480 when somebody has been rung, with 408 when nobody was reached. */
+  /** Timeout for a final response. The leg then fails with 480 if it rang, or 408 if the callee was not reached. */
   readonly ringMs: number;
-  /** Another trunk would be tried: silence is not waited for until the end. */
+  /** Whether another trunk can be tried. If so, an unresponsive trunk fails early. */
   readonly hasBackup?: boolean;
-  /** Monotonic: until then whoever says that he is busy may be so with the INVITE of a process that has died. */
+  /** Monotonic time until which a busy response may be caused by an INVITE from a process that has crashed. */
   readonly oldInviteUntilMs?: number;
 }
 
 export interface ProbeAnswer {
-  /** 408: no answer. */
+  /** 408 if there was no response. */
   readonly status: number;
-  /** Nobody was asked: the certificate that is there is not one that we believe. */
+  /** The request was not sent because the peer's certificate is not trusted. */
   readonly isUntrusted: boolean;
 }
 
 export interface SignallingPort {
   /**
-   * Answers a caller who has offered nothing (RFC 3261 13.2.1).
-   * @returns what he answers to our offer; undefined: he has gone
+   * Answers an INVITE without SDP with our own offer (RFC 3261 13.2.1).
+   * @returns The caller's SDP answer, or undefined if the caller has gone.
    */
   answerWithOffer(legId: string, offer: string): Promise<string | undefined>;
-  /** Address of ours in the dialog; undefined: there is none yet. */
+  /** Returns the dialog's local address; undefined if there is no dialog yet. */
   addressOf(legId: string): string | undefined;
-  /** What the party was offered or answered last; undefined: nothing yet. */
-  toldTo(legId: string): string | undefined;
-  /** Somebody else goes on with the leg: nothing is sent, nothing is heard of it any more. */
+  /** Returns the SDP last sent on the leg; undefined if none has been sent. */
+  lastSentSdp(legId: string): string | undefined;
+  /** Drops a leg that continues elsewhere, without sending anything. It produces no further events. */
   forget(legId: string): void;
   /**
-   * Takes the dialogs of the process before, or of the node whose address has come here; what was not answered yet is
-   * ended. Subscriptions go on by themselves.
-   * @param findCaller the leg of a caller by the Call-ID of his INVITE: one who was being answered at that moment is not noted
-   * with his dialog yet
-   * @param homes whose service addresses they are at; absent: all that are here
-   * @returns legs that are there now; those that nobody wants are to be ended
+   * Adopts the dialogs of the previous process, or of the node whose address has moved here. Unanswered legs are ended.
+   * Subscriptions resume automatically.
+   * @param findCaller Maps the Call-ID of an INVITE to the caller's leg. Needed for a caller who was just being
+   *   answered, whose dialog does not record the leg ID yet.
+   * @param homes Home node IDs of the service addresses to adopt; defaults to all that this node holds.
+   * @returns The legs that now exist. The caller of this method must end those that belong to no call.
    */
   adoptLegs(
     findCaller: (sipCallId: string) => string | undefined,
     homes?: ReadonlySet<string>,
   ): Promise<ReadonlySet<string>>;
-  /** @returns the leg that it names, if it is one of ours */
+  /** Returns the local leg that a Replaces header names, if any. */
   findReplaced(replaced: ReplacedDialog): string | undefined;
-  /** What `takeLeg` needs, here or at the partner. @throws SIGNALLING_GONE, or the engine's refusal */
+  /**
+   * Reads the dialog record that `takeLeg` needs, on this node or the partner.
+   * @throws SIGNALLING_GONE, or the engine's error.
+   */
   readLeg(legId: string): Promise<object>;
   /**
-   * The leg belongs to this service address from now on; the other side is to be told by `renegotiate`.
-   * @throws the engine's refusal
+   * Moves a leg to this service address. Use `renegotiate` afterwards to inform the remote party.
+   * @throws The engine's error.
    */
   takeLeg(legId: string, record: object, home: string): Promise<void>;
-  /** It has been taken elsewhere. */
+  /** Releases a leg that has been taken over elsewhere. */
   giveLeg(legId: string): void;
-  /** 180 to whoever called. */
+  /** Sends 180 Ringing, or the early-media response, to the caller. */
   ringBack(legId: string, early?: EarlyMedia): void;
   /**
-   * 200. While the SIP engine is away it waits: the caller is still there, and his INVITE comes again.
-   * @returns whether it is out; false when the caller has gone meanwhile, which is told as `ended`
+   * Sends 200 OK. If the SIP engine is unavailable, waits for the INVITE to be redelivered, because the caller is still
+   * there.
+   * @returns Whether the response was sent; false if the caller has gone, which is reported as `ended`.
    */
   answer(legId: string, sdp: string): Promise<boolean>;
-  /** @param retryAfterSeconds for which whoever is refused asks elsewhere (RFC 3261 20.33) */
+  /**
+   * Rejects an INVITE.
+   * @param retryAfterSeconds How long the client should send its requests elsewhere (RFC 3261 20.33).
+   */
   refuse(legId: string, status: number, retryAfterSeconds?: number): void;
   /**
-   * An emergency that nobody here can serve now goes on by the engine's table: to the partner, then to the outside line. It is told
-   * as `ended`. Of any other caller nothing comes of it.
+   * Passes an emergency that this node cannot serve to the engine's fallback table: first the partner, then the
+   * external number. The leg is reported as `ended`. Has no effect on other calls.
    */
   sendElsewhere(legId: string): void;
-  /** Of a caller who hears ringing: the same happens by itself when this process hangs for 2 s before his answer (rule 19b). */
+  /**
+   * Arms the fallback for a caller who hears ringback: the engine reroutes the call if this process hangs for 2 s
+   * before answering (rule 19b).
+   */
   keepServing(legId: string): void;
-  /** Rings anew when the SIP engine dies and is back: that is no failure of whoever is called. */
+  /**
+   * Sends an INVITE. If the SIP engine crashes and restarts, the callee is rung again rather than reported as failed.
+   */
   call(outgoing: OutgoingCall): void;
-  /** CANCEL, BYE or a refusal, whichever fits; idempotent, and nothing is heard of the leg after it. */
+  /** Ends a leg with CANCEL, BYE or a rejection, as appropriate. Idempotent; the leg produces no further events. */
   end(legId: string, isTaken?: boolean): void;
   /**
-   * re-INVITE.
-   * @param sdp undefined: what the other side was told last
-   * @returns the answer
-   * @throws SIGNALLING_REFUSED with the status, SIGNALLING_GONE
+   * Sends a re-INVITE.
+   * @param sdp The offer; defaults to the SDP last sent.
+   * @returns The SDP answer.
+   * @throws SIGNALLING_REFUSED with the status, or SIGNALLING_GONE.
    */
   renegotiate(legId: string, sdp: string | undefined): Promise<string>;
-  /** Asks the other side whether it still has the call, and changes nothing: one that has not is told as `ended`. */
-  ask(legId: string): void;
-  /** NOTIFY about a transfer. */
+  /** Checks that the remote party still has the dialog, without changing it. If not, the leg is reported as `ended`. */
+  probeDialog(legId: string): void;
+  /** Sends a NOTIFY with the progress of a transfer. */
   notifyReferral(legId: string, status: number): void;
-  /** NOTIFY of a subscription that is open; nothing for one that is not. */
+  /** Sends a NOTIFY on a subscription. Does nothing if the subscription is not active. */
   notify(subscriptionId: string, notice: Notice): void;
-  /** This address of ours is elsewhere, and so are its subscriptions: nobody is told. */
+  /** Drops the subscriptions of a local address that has moved to the partner, without notifying the subscribers. */
   forgetSubscriptions(localAddress: string): void;
-  /** REGISTER at a carrier. @returns the status, 408 for silence, and for how long it is registered */
+  /**
+   * Sends a REGISTER to a carrier.
+   * @returns The status (408 if there was no response) and the granted expiry.
+   */
   register(
     registration: OutgoingRegistration,
   ): Promise<{ readonly status: number; readonly expiresSeconds: number }>;
-  /** OPTIONS outside of any dialog. */
+  /** Sends an out-of-dialog OPTIONS. */
   probe(uri: string): Promise<ProbeAnswer>;
 }

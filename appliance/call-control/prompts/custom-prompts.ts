@@ -1,34 +1,34 @@
 /**
- * Which recordings are heard in place of built-in prompts, as the panel of this node has written it down
- * (firmware-config/paths/panel-files.ts). Looked at each second, never while a caller waits for it.
+ * Tracks which custom recordings replace built-in prompts, from the index that this node's panel writes
+ * (firmware-config/panel-files.ts). The index is polled every second and never read on the call path.
  */
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { PanelFiles } from '../../../firmware-config/paths/panel-files.js';
 
-export interface RecordedPromptsOptions {
+export interface CustomPromptsOptions {
   readonly files: Pick<PanelFiles, 'recordings' | 'recordingsIndex'>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
-export class RecordedPrompts {
-  readonly #options: RecordedPromptsOptions;
+export class CustomPrompts {
+  readonly #options: CustomPromptsOptions;
   #text = '';
   #index: ReadonlyMap<string, string> = new Map();
   #isStopped = false;
 
-  private constructor(options: RecordedPromptsOptions) {
+  private constructor(options: CustomPromptsOptions) {
     this.#options = options;
   }
 
-  /** The next caller hears what is there now. */
-  static async start(options: RecordedPromptsOptions): Promise<RecordedPrompts> {
-    const recorded = new RecordedPrompts(options);
-    await recorded.#look();
+  /** Loads the index before returning, so that the first caller already hears the custom recordings. */
+  static async start(options: CustomPromptsOptions): Promise<CustomPrompts> {
+    const recorded = new CustomPrompts(options);
+    await recorded.#poll();
     void recorded.#follow();
     return recorded;
   }
@@ -37,21 +37,21 @@ export class RecordedPrompts {
     this.#isStopped = true;
   }
 
-  /** @param prompt `zh-CN/greeting` @returns its file */
+  /** Returns the file of the custom recording for a prompt such as `zh-CN/greeting`, if there is one. */
   find(prompt: string): string | undefined {
     return this.#index.get(prompt);
   }
 
   async #follow(): Promise<void> {
     while (!this.#isStopped) {
-      await this.#options.clock.sleep(LOOK_EVERY_MS);
-      await this.#look();
+      await this.#options.clock.sleep(POLL_INTERVAL_MS);
+      await this.#poll();
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { files, log } = this.#options;
-    // Nobody has replaced any yet.
+    // The index does not exist until a prompt has been replaced.
     const text = await readFile(files.recordingsIndex, 'utf8').catch(() => '{}');
     if (text === this.#text) return;
     this.#text = text;

@@ -1,46 +1,47 @@
 /**
- * Who holds the service addresses of the pair, as the node service tells it in live state; and under which generation
- * records are written: after a takeover it is higher than whatever the dead node wrote under (continuity.md rule 15).
+ * Tracks which node holds each service address, as the node service publishes it in live state, and the generation
+ * under which CDRs are written. After a takeover the generation is higher than any that the failed node used
+ * (continuity.md rule 15).
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { RedisConnection, type RedisAccess } from '../../../cluster/live-state/redis-connection.js';
-import { readOwnershipFacts } from '../../../cluster/live-state/redis-ownership-records.js';
-import { parseOwnershipFact } from '../../../cluster/ownership/ownership-record.js';
+import { readOwnershipRecords } from '../../../cluster/live-state/redis-ownership-records.js';
+import { parseOwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
 
-/** Who has the service address of `home` now. */
+/** The current holder of the service address of `home`. */
 export interface Holding {
   readonly home: string;
   readonly holder: string;
   readonly generation: number;
-  /** It came here by a planned move. */
+  /** Whether the address arrived by a planned move. */
   readonly isPlanned?: boolean;
-  /** Since this generation the holder has had it without a break. */
+  /** The generation since which the holder has held the address continuously. */
   readonly ownedFrom?: number;
 }
 
-export interface OwnGenerationOptions {
-  /** Of this node's own live state. */
+export interface AddressOwnershipOptions {
+  /** Port of this node's own live state. */
   readonly port: number;
   readonly access: RedisAccess;
-  /** Told at each look: the node that holds the service address of `home`. */
+  /** Called on each poll with the holder of each service address. */
   readonly onHolder: (holding: Holding) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const LOOK_EVERY_MS = 50;
+const POLL_INTERVAL_MS = 50;
 const DEADLINE_MS = 500;
 
-export class OwnGeneration {
-  readonly #options: OwnGenerationOptions;
+export class AddressOwnership {
+  readonly #options: AddressOwnershipOptions;
   readonly #facts: RedisConnection;
-  /** By home. */
+  /** Generations, keyed by home node ID. */
   readonly #generations = new Map<string, number>();
   #partnerAheadMs = 0;
   #isStopped = false;
 
-  constructor(options: OwnGenerationOptions) {
+  constructor(options: AddressOwnershipOptions) {
     this.#options = options;
     const { port, access, clock, log } = options;
     this.#facts = new RedisConnection({
@@ -54,13 +55,14 @@ export class OwnGeneration {
   }
 
   /**
-   * The sum of both addresses, which rises whichever of them is taken over; the highest would not. 0: nobody has told it yet.
+   * The sum of both addresses' generations, which rises when either is taken over; the maximum would not. 0 until first
+   * read.
    */
   get current(): number {
     return [...this.#generations.values()].reduce((sum, generation) => sum + generation, 0);
   }
 
-  /** By how much the partner's clock is ahead of ours; 0 for as long as the two agree. */
+  /** How far the partner's clock is ahead of ours; 0 while the clocks agree. */
   get partnerAheadMs(): number {
     return this.#partnerAheadMs;
   }
@@ -73,12 +75,15 @@ export class OwnGeneration {
     void this.#watch();
   }
 
-  /** @throws LIVE_STATE_AWAY */
+  /**
+   * Reads the current holders.
+   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   */
   async read(): Promise<readonly Holding[]> {
-    return [...(await readOwnershipFacts(this.#facts))].flatMap(([home, text]) => {
-      const fact = parseOwnershipFact(text);
+    return [...(await readOwnershipRecords(this.#facts))].flatMap(([home, text]) => {
+      const fact = parseOwnershipRecord(text);
       if (fact === undefined) return [];
-      // Known with the address, before its calls are read.
+      // Update the offset together with the ownership, before the address's calls are read.
       this.#partnerAheadMs = fact.partnerAheadMs ?? 0;
       const { holder, generation, isPlanned, ownedFrom = generation } = fact;
       return [{ home, holder, generation, isPlanned: isPlanned === true, ownedFrom }];
@@ -102,7 +107,7 @@ export class OwnGeneration {
       } catch (error) {
         log.debug({ err: error }, 'the generation is not known anew');
       }
-      await clock.sleep(LOOK_EVERY_MS);
+      await clock.sleep(POLL_INTERVAL_MS);
     }
   }
 }

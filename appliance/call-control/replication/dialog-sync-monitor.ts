@@ -1,39 +1,39 @@
 /**
- * Whether the partner holds what the SIP engine of this node writes down of its calls (continuity.md, rule 12): the engine's own
- * word, for the panel, which may not ask the engine itself.
+ * Monitors whether the partner holds the dialog state of this node's SIP engine (continuity.md, rule 12). It relays the
+ * engine's own status to the panel, which cannot query the engine directly.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 
-export interface EngineWatchOptions {
-  /** The engine's status. Rejects when it does not answer. */
+export interface DialogSyncMonitorOptions {
+  /** Queries the engine's status. Rejects if the engine does not respond. */
   readonly ask: () => Promise<unknown>;
   readonly clock: Clock;
 }
 
-export interface EngineCopies {
+export interface DialogSyncStatus {
   readonly isHeld: boolean;
   readonly sinceWallMs: number;
 }
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
-/** @returns undefined for an engine that writes nothing down */
+/** Returns whether the engine is paired; undefined if it does not replicate dialogs. */
 function readHeld(status: unknown): boolean | undefined {
   const { continuity } = (status ?? {}) as { readonly continuity?: { readonly state?: string } | 'none' };
   return typeof continuity === 'object' ? continuity.state === 'paired' : undefined;
 }
 
-export class EngineWatch {
-  readonly #options: EngineWatchOptions;
-  #copies: EngineCopies | undefined;
+export class DialogSyncMonitor {
+  readonly #options: DialogSyncMonitorOptions;
+  #copies: DialogSyncStatus | undefined;
   #isStopped = false;
 
-  constructor(options: EngineWatchOptions) {
+  constructor(options: DialogSyncMonitorOptions) {
     this.#options = options;
   }
 
-  /** Null: not known. */
-  get copies(): EngineCopies | null {
+  /** The replication status; null if unknown. */
+  get copies(): DialogSyncStatus | null {
     return this.#copies ?? null;
   }
 
@@ -45,10 +45,10 @@ export class EngineWatch {
     this.#isStopped = true;
   }
 
-  /** Never rejects. */
-  async look(): Promise<void> {
+  /** Polls the engine once. Never rejects. */
+  async poll(): Promise<void> {
     const { ask, clock } = this.#options;
-    // One that does not answer is no news of the partner (CallControl.isEngineThere).
+    // An unresponsive engine says nothing about the partner; that condition is reported by `CallControl.isEngineConnected`.
     const isHeld = await ask().then(readHeld, () => undefined);
     if (isHeld === undefined) this.#copies = undefined;
     else if (isHeld !== this.#copies?.isHeld) this.#copies = { isHeld, sinceWallMs: clock.wallMs() };
@@ -56,8 +56,8 @@ export class EngineWatch {
 
   async #follow(): Promise<void> {
     while (!this.#isStopped) {
-      await this.look();
-      await this.#options.clock.sleep(LOOK_EVERY_MS);
+      await this.poll();
+      await this.#options.clock.sleep(POLL_INTERVAL_MS);
     }
   }
 }

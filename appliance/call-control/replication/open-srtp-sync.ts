@@ -1,20 +1,20 @@
-/** How far encrypted calls are, with the records in which the relays of both nodes say it. */
+/** Connects the SRTP counter sync to the call records of both nodes' rtpengine instances. */
 import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
 import { findPartner, relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
 import type { CallControl } from '../call-control.js';
-import { CopiedCounters, type CopiedCountersOptions } from './srtp-counter-sync.js';
+import { SrtpCounterSync, type SrtpCounterSyncOptions } from './srtp-counter-sync.js';
 
 const LOOPBACK = '127.0.0.1';
 
-interface Surroundings
-  extends Pick<CopiedCountersOptions, 'media' | 'clock' | 'log'>, Pick<RelayRecordsOptions, 'access'> {
+interface OpenSrtpSyncOptions
+  extends Pick<SrtpCounterSyncOptions, 'media' | 'clock' | 'log'>, Pick<RelayRecordsOptions, 'access'> {
   readonly site: Site;
   readonly node: string;
   readonly control: Pick<CallControl, 'calls' | 'partner'>;
   readonly partner: RelayRecords | undefined;
 }
 
-/** @returns what the partner's relay has written down, in the local replica; undefined: there is no partner */
+/** Opens the local replica of the partner's rtpengine records; returns undefined if there is no partner. */
 export function openPartnerRecords(
   site: Site,
   node: string,
@@ -28,15 +28,15 @@ export function openPartnerRecords(
   return records;
 }
 
-/** @returns it has to be started */
-export function openCounters({
+/** Creates the SRTP counter sync without starting it. */
+export function openSrtpSync({
   site,
   node,
   control,
   media,
   partner,
   ...parts
-}: Surroundings): CopiedCounters {
+}: OpenSrtpSyncOptions): SrtpCounterSync {
   const own = new RelayRecords({
     ...parts,
     host: LOOPBACK,
@@ -46,13 +46,13 @@ export function openCounters({
       counters.onWritten(mediaCallId);
     },
   });
-  const counters = new CopiedCounters({
+  const counters = new SrtpCounterSync({
     ...parts,
     own,
     partner,
     media,
     calls: () => control.calls,
-    isPartnerThere: () => control.partner.isUp,
+    isPartnerUp: () => control.partner.isUp,
   });
   void own.open();
   return counters;

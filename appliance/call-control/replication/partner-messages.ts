@@ -1,7 +1,7 @@
 /**
- * What the call controls of two partners tell each other over the node link. Facts are told as a whole and may come
- * twice; after `hello` everything is told anew until `synced`. A partner of another release may tell more: what is not
- * known here is left out.
+ * Messages between the call controls of two partners over the node link. State messages carry complete values and may
+ * be duplicated. After `hello` the sender resends all its state, ending with `synced`. Unknown messages from a
+ * different release are ignored.
  */
 import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
@@ -17,11 +17,11 @@ export type PartnerMessage =
   | LegMessage
   | { readonly kind: 'hello' }
   | { readonly kind: 'synced' }
-  /** A caller of the sender's who has no answer to his INVITE yet: should it come here, it is this call. */
+  /** One of the sender's INVITEs is not answered yet. If it arrives at the receiver, it belongs to this call. */
   | { readonly kind: 'unanswered'; readonly callId: string; readonly sipCallId: string }
-  /** He has one, or is gone. */
+  /** That INVITE has been answered or the caller has gone. */
   | { readonly kind: 'answered'; readonly callId: string }
-  /** Dialled at the sender by whoever sits at a seat of the receiver's. */
+  /** A feature code dialled on the sender from a seat that the receiver dispatches. */
   | {
       readonly kind: 'command';
       readonly id: number;
@@ -29,39 +29,41 @@ export type PartnerMessage =
       readonly command: FeatureCommand;
     }
   | { readonly kind: 'outcome'; readonly id: number; readonly outcome: string }
-  /** Whoever is consulted in this dialog of the receiver's is to come into a call of the sender's. */
-  | { readonly kind: 'askLeg'; readonly id: number; readonly replaced: ReplacedDialog }
-  /** @property given absent: there is nobody */
+  /** Requests the consulted party of one of the receiver's dialogs for a call on the sender. */
+  | { readonly kind: 'requestLeg'; readonly id: number; readonly replaced: ReplacedDialog }
+  /** @property given The consulted leg; absent if there is none. */
   | { readonly kind: 'givenLeg'; readonly id: number; readonly given?: GivenLeg }
-  /** The sender takes no new calls but emergencies, or takes them again. */
+  /** The sender has started or stopped draining. */
   | { readonly kind: 'drained'; readonly isDrained: boolean }
-  /** What the sender's relay holds of the receiver's calls. */
+  /** The receiver's calls that the sender's rtpengine has replicas of. */
   | { readonly kind: 'copies'; readonly mediaCallIds: readonly string[] }
-  /** Of such copies those that are of no call any more. */
+  /** The replicas from `copies` that no longer belong to any call. */
   | { readonly kind: 'copiesOver'; readonly mediaCallIds: readonly string[] }
   /**
-   * The sender's relay has forgotten calls that are at the receiver, and of those that are named it has no copy. With none named
-   * the receiver still looks whether its own relay has dropped one with them.
+   * The sender's rtpengine has deleted calls that are now on the receiver and lacks replicas of those listed. Even with
+   * an empty list, the receiver checks whether its own rtpengine dropped a call as a result.
    */
   | { readonly kind: 'copiesWanted'; readonly mediaCallIds: readonly string[] }
-  /** Calls of the sender's at each trunk. */
+  /** The number of the sender's calls on each trunk. */
   | { readonly kind: 'lines'; readonly lines: LinesInUse }
-  /** Whoever has this number has been served by the sender, or has his place there: the receiver does not call him back. */
+  /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
   | { readonly kind: 'callbackOver'; readonly number: string }
-  /** A test call of the sender's may come back at the receiver. */
+  /** A test call from the sender may return through the receiver. */
   | ({ readonly kind: 'testNotice' } & TestNotice)
-  /** It has. */
+  /** The test call has returned. */
   | ({ readonly kind: 'testReturn' } & TestReturn)
-  /** The last of a number over a trunk, whoever has made it: what fails again and again does so also for the next who tests. */
+  /**
+   * The latest result for a number and trunk, from either node, so that consecutive failures are counted across both.
+   */
   | { readonly kind: 'testResult'; readonly status: TestCallStatus };
 
-/** About calls at the relay. */
-export type CopiesMessage = Extract<
+/** Messages about rtpengine replicas. */
+export type ReplicaMessage = Extract<
   PartnerMessage,
   { readonly kind: 'copies' | 'copiesOver' | 'copiesWanted' }
 >;
 
-/** Somebody waits for these, or a call that is on its way must not be there before them. */
+/** Messages that a user is waiting for, or that must arrive before a call that is under way. */
 const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'answered',
   'askPartner',
@@ -71,12 +73,12 @@ const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'testNotice',
 ]);
 
-/** All others may come a few milliseconds later, together. */
+/** Whether a message must be sent at once. Others may be delayed by a few milliseconds and batched. */
 export function isUrgent(message: PartnerMessage): boolean {
   return URGENT.has(message.kind) || (message.kind === 'entry' && message.entry.emergency !== undefined);
 }
 
-/** Fields without which a message is none. */
+/** The required fields of each message. */
 const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, string>>>> = {
   hello: {},
   synced: {},
@@ -100,10 +102,10 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   rang: { seatId: 'string', outcome: 'string' },
   command: { id: 'number', seatId: 'string', command: 'object' },
   outcome: { id: 'number', outcome: 'string' },
-  askLeg: { id: 'number', replaced: 'object' },
+  requestLeg: { id: 'number', replaced: 'object' },
   givenLeg: { id: 'number' },
   legTaken: { legId: 'string' },
-  strayLeg: { legId: 'string', home: 'string', record: 'object' },
+  detachedLeg: { legId: 'string', home: 'string', record: 'object' },
   drained: { isDrained: 'boolean' },
   copies: { mediaCallIds: 'object' },
   copiesOver: { mediaCallIds: 'object' },
@@ -115,12 +117,12 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   testResult: { status: 'object' },
 };
 
-/** @returns undefined for what this release does not know */
+/** Validates a message; returns undefined if this release does not recognise it. */
 export function readPartnerMessage(value: Readonly<Record<string, unknown>>): PartnerMessage | undefined {
   const { kind } = value;
   if (typeof kind !== 'string' || !Object.hasOwn(FIELDS, kind)) return undefined;
   const fields = Object.entries(FIELDS[kind as PartnerMessage['kind']]);
-  const isWhole = fields.every(([field, type]) => typeof value[field] === type && value[field] !== null);
-  // The partner is one of us and has proved it; what is inside has the shape that it has here.
-  return isWhole ? (value as unknown as PartnerMessage) : undefined;
+  const hasAllFields = fields.every(([field, type]) => typeof value[field] === type && value[field] !== null);
+  // The partner is authenticated, so nested values are trusted to have the expected shape.
+  return hasAllFields ? (value as unknown as PartnerMessage) : undefined;
 }

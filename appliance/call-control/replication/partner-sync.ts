@@ -1,69 +1,84 @@
 /**
- * The other node's call control: tells it what happens here, and takes what it tells to queue and seats. Both say
- * everything anew whenever the link comes up, so nothing that was lost under way matters.
+ * Synchronises with the partner's call control: publishes local changes and applies the partner's to the ACD and the
+ * seats. Both sides resend all state whenever the link comes up, so lost messages do no harm.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
-import { isUrgent, readPartnerMessage, type CopiesMessage, type PartnerMessage } from './partner-messages.js';
+import {
+  isUrgent,
+  readPartnerMessage,
+  type ReplicaMessage,
+  type PartnerMessage,
+} from './partner-messages.js';
 import type { DispatchEvent, DispatchState } from '../acd/model/dispatch-types.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
-import type { SeatBook } from '../agents/seat-registry.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
 
 export interface PartnerLink {
   readonly isUp: boolean;
-  /** @param isUrgent it goes at once @returns false when it cannot be sent */
+  /**
+   * Sends a message.
+   * @param isUrgent Send immediately instead of batching.
+   * @returns false if it cannot be sent.
+   */
   send(message: PartnerMessage, isUrgent: boolean): boolean;
 }
 
-/** Of a node that has no partner. */
+/** The link of a node that has no partner. */
 export const NO_LINK: PartnerLink = { isUp: false, send: () => false };
 
 export interface PartnerOptions {
   readonly link: PartnerLink;
   readonly queue: { readonly state: DispatchState; apply(event: DispatchEvent): void };
-  readonly seats: SeatBook;
-  /** Our callers without an answer, whether we take more of them, and what else is told only once. */
+  readonly seats: SeatRegistry;
+  /**
+   * Returns the messages for a full resync: unanswered callers, the drain state and other state that is sent only on
+   * change.
+   */
   readonly ownCalls: () => readonly PartnerMessage[];
-  /** Whoever sits there dialled it at the partner. @returns the prompt that he hears */
+  /**
+   * Executes a command that the seat's agent dialled on the partner.
+   * @returns The prompt to play to the agent.
+   */
   readonly onCommand: (seatId: string, command: FeatureCommand) => Promise<string>;
   readonly clock: Clock;
   readonly log: Log;
   readonly tests: Pick<TestCalls, 'onNotice' | 'onReturn' | 'onResult'>;
-  readonly transfers: Pick<AttendedTransfers, 'give' | 'onStray' | 'onTaken'>;
-  readonly onCopies: (message: CopiesMessage) => void;
+  readonly transfers: Pick<AttendedTransfers, 'give' | 'onDetachedLeg' | 'onTaken'>;
+  readonly onCopies: (message: ReplicaMessage) => void;
   readonly onLines: (lines: LinesInUse) => void;
-  /** Seats that ring for its calls. */
+  /** Receives the seats that are ringing for the partner's calls. */
   readonly onRinging: (seatIds: readonly string[]) => void;
-  /** It keeps a place for somebody whom it calls back. */
-  readonly onKept: (entry: QueueEntry) => void;
-  /** Nobody has to call this number back any more. */
+  /** Receives the partner's queue entries, which may be callback requests. */
+  readonly onPartnerQueueEntry: (entry: QueueEntry) => void;
+  /** Called when callbacks to this number are no longer needed. */
   readonly onCallbackOver: (number: string) => void;
-  /** From now on nothing is known of its callers, who wait all the same. */
+  /** Called when the partner's callers become unknown; they may still be waiting. */
   readonly onCallersUnknown: () => void;
-  /** It has told everything, and seats in these of its calls. */
+  /** Called when the partner has sent all its state, with its calls that occupy local seats. */
   readonly onSynced: (callIds: ReadonlySet<string>) => void;
 }
 
-/** People wait for it with the phone at their ear. */
-const ANSWER_MS_MAX = 2000;
+/** Kept short because a user is waiting on the phone. */
+const RESPONSE_TIMEOUT_MS = 2000;
 
-type Question = Extract<PartnerMessage, { readonly kind: 'command' | 'askLeg' }>;
-type Answer = Extract<PartnerMessage, { readonly kind: 'outcome' | 'givenLeg' }>;
+type PartnerRequest = Extract<PartnerMessage, { readonly kind: 'command' | 'requestLeg' }>;
+type PartnerResponse = Extract<PartnerMessage, { readonly kind: 'outcome' | 'givenLeg' }>;
 
-type HandedOn =
-  | CopiesMessage
+type ForwardedMessage =
+  | ReplicaMessage
   | Extract<
       PartnerMessage,
       {
         readonly kind:
           | 'legTaken'
-          | 'strayLeg'
+          | 'detachedLeg'
           | 'lines'
           | 'ringing'
           | 'callbackOver'
@@ -73,21 +88,24 @@ type HandedOn =
       }
     >;
 
-interface Asked {
-  readonly resolve: (answer: Answer | undefined) => void;
+interface PendingRequest {
+  readonly resolve: (answer: PartnerResponse | undefined) => void;
   readonly timer: Timer;
 }
 
 export class Partner {
   readonly #options: PartnerOptions;
-  readonly #asked = new Map<number, Asked>();
+  readonly #pendingRequests = new Map<number, PendingRequest>();
   #lastId = 0;
-  /** Calls of the partner at our seats, as it has told them since `hello`. */
-  #told = new Set<string>();
+  /** The partner's calls on local seats, as reported since `hello`. */
+  #reportedCallIds = new Set<string>();
   #isSynced = false;
   #sinceWallMs: number;
   #isDrained = false;
-  /** Its callers without an answer, by the Call-ID of their INVITE. Kept when the link is cut: it may be dead. */
+  /**
+   * The partner's unanswered calls, keyed by SIP Call-ID. Kept when the link goes down, because the partner may have
+   * failed.
+   */
   readonly #unanswered = new Map<string, string>();
 
   constructor(options: PartnerOptions) {
@@ -95,12 +113,12 @@ export class Partner {
     this.#sinceWallMs = options.clock.wallMs();
   }
 
-  /** Whether it is there, since when it is or is not, and whether it sends callers here. */
+  /** The link state, when it last changed, and whether the partner is draining. */
   get status(): { readonly isLinked: boolean; readonly sinceWallMs: number; readonly isDrained: boolean } {
     return { isLinked: this.isUp, sinceWallMs: this.#sinceWallMs, isDrained: this.#isDrained };
   }
 
-  /** Whoever is refused here finds somebody there. */
+  /** Whether the partner would accept a call that this node rejects. */
   get takesCalls(): boolean {
     return this.isUp && !this.#isDrained;
   }
@@ -109,70 +127,76 @@ export class Partner {
     return this.#options.link.isUp;
   }
 
-  /** It has told everything. */
+  /** Whether the partner has sent all its state. */
   get isSynced(): boolean {
     return this.#isSynced;
   }
 
-  /** @returns the id of the partner's call that began with this INVITE and has no answer yet */
+  /** Returns the ID of the partner's unanswered call that began with this INVITE. */
   findUnanswered(sipCallId: string): string | undefined {
     return this.#unanswered.get(sipCallId);
   }
 
-  tell(message: PartnerMessage): void {
+  send(message: PartnerMessage): void {
     this.#options.link.send(message, isUrgent(message));
   }
 
-  /** @returns what it says; undefined when it does not answer */
+  /**
+   * Executes a command on the partner.
+   * @returns The outcome, or undefined if the partner does not respond.
+   */
   async command(seatId: string, command: FeatureCommand): Promise<string | undefined> {
-    const answer = await this.#ask((id) => ({ kind: 'command', id, seatId, command }));
+    const answer = await this.#request((id) => ({ kind: 'command', id, seatId, command }));
     return answer?.kind === 'outcome' ? answer.outcome : undefined;
   }
 
-  /** @returns whoever was consulted in this dialog of the partner's; undefined: nobody, or no answer */
-  async askLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined> {
-    const answer = await this.#ask((id) => ({ kind: 'askLeg', id, replaced }));
+  /**
+   * Requests the consulted party of one of the partner's dialogs.
+   * @returns The leg, or undefined if there is none or the partner does not respond.
+   */
+  async requestLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined> {
+    const answer = await this.#request((id) => ({ kind: 'requestLeg', id, replaced }));
     return answer?.kind === 'givenLeg' ? answer.given : undefined;
   }
 
-  #ask(question: (id: number) => PartnerMessage): Promise<Answer | undefined> {
+  #request(question: (id: number) => PartnerMessage): Promise<PartnerResponse | undefined> {
     const { link, clock } = this.#options;
     this.#lastId += 1;
     const id = this.#lastId;
     if (!link.send(question(id), true)) return Promise.resolve(undefined);
     return new Promise((resolve) => {
-      const timer = clock.schedule(ANSWER_MS_MAX, () => {
-        this.#answered(id, undefined);
+      const timer = clock.schedule(RESPONSE_TIMEOUT_MS, () => {
+        this.#resolveRequest(id, undefined);
       });
-      this.#asked.set(id, { resolve, timer });
+      this.#pendingRequests.set(id, { resolve, timer });
     });
   }
 
   onUp(): void {
     this.#sinceWallMs = this.#options.clock.wallMs();
-    this.tellAll();
+    this.publishAll();
   }
 
-  /** Everything that this node knows, for a partner that knows nothing, or what is not so any more. */
-  tellAll(): void {
+  /** Sends all local state, replacing whatever the partner knew. */
+  publishAll(): void {
     const { queue, seats } = this.#options;
     const { node, entries, handling, seats: known } = queue.state;
-    this.tell({ kind: 'hello' });
+    this.send({ kind: 'hello' });
     for (const entry of Object.values(entries))
-      if (entry.mediaNode === node) this.tell({ kind: 'entry', entry });
+      if (entry.mediaNode === node) this.send({ kind: 'entry', entry });
     for (const [departmentId, times] of Object.entries(handling))
-      this.tell({ kind: 'handling', departmentId, times });
-    for (const message of this.#options.ownCalls()) this.tell(message);
-    for (const message of seats.tellAll()) this.tell(message);
+      this.send({ kind: 'handling', departmentId, times });
+    for (const message of this.#options.ownCalls()) this.send(message);
+    for (const message of seats.publishAll()) this.send(message);
     for (const seat of Object.values(known))
-      if (seat.dispatchNode === node) this.tell({ kind: 'seat', seat });
-    this.tell({ kind: 'synced' });
+      if (seat.dispatchNode === node) this.send({ kind: 'seat', seat });
+    this.send({ kind: 'synced' });
   }
 
   onDown(): void {
     this.#sinceWallMs = this.#options.clock.wallMs();
     this.#isSynced = false;
-    for (const id of this.#asked.keys()) this.#answered(id, undefined);
+    for (const id of this.#pendingRequests.keys()) this.#resolveRequest(id, undefined);
     this.#options.onCallersUnknown();
     this.#options.queue.apply({ kind: 'partnerLost' });
   }
@@ -181,20 +205,20 @@ export class Partner {
     const message = readPartnerMessage(value);
     if (message === undefined)
       this.#options.log.debug({ kind: value['kind'] }, 'the partner says what is not known here');
-    else this.#take(message);
+    else this.#handleMessage(message);
   }
 
-  #take(message: PartnerMessage): void {
+  #handleMessage(message: PartnerMessage): void {
     const { seats } = this.#options;
     switch (message.kind) {
       case 'hello':
-        this.#forgetAll();
+        this.#resetPartnerState();
         break;
       case 'synced':
-        this.#hasHeardAll();
+        this.#onSyncComplete();
         break;
       case 'again':
-        this.tellAll();
+        this.publishAll();
         break;
       case 'seatState':
       case 'bindings':
@@ -203,7 +227,7 @@ export class Partner {
         seats.onPartner(message);
         break;
       case 'seatBusy':
-        this.#told.add(message.callId);
+        this.#reportedCallIds.add(message.callId);
         seats.onPartner(message);
         break;
       case 'dialling':
@@ -216,12 +240,12 @@ export class Partner {
         this.#forgetUnanswered(message.callId);
         break;
       case 'command':
-      case 'askLeg':
+      case 'requestLeg':
         void this.#serve(message);
         break;
       case 'outcome':
       case 'givenLeg':
-        this.#answered(message.id, message);
+        this.#resolveRequest(message.id, message);
         break;
       case 'drained':
         this.#isDrained = message.isDrained;
@@ -236,10 +260,10 @@ export class Partner {
       case 'askPartner':
       case 'turnDown':
       case 'rang':
-        this.#learn(message);
+        this.#applyQueueMessage(message);
         break;
       case 'legTaken':
-      case 'strayLeg':
+      case 'detachedLeg':
       case 'copies':
       case 'copiesOver':
       case 'copiesWanted':
@@ -249,27 +273,27 @@ export class Partner {
       case 'testNotice':
       case 'testReturn':
       case 'testResult':
-        this.#handOn(message);
+        this.#forward(message);
     }
   }
 
-  #learn(message: QueueMessage): void {
-    const { queue, seats, onKept } = this.#options;
-    // A node that has just started does not know yet that its address, and its seats with it, are here.
+  #applyQueueMessage(message: QueueMessage): void {
+    const { queue, seats, onPartnerQueueEntry } = this.#options;
+    // A partner that has just started may not know yet that its address and seats have moved here.
     if (message.kind === 'seat' && seats.dispatches(message.seat.seatId)) return;
     queue.apply(eventOf(message));
-    if (message.kind === 'entry') onKept(message.entry);
+    if (message.kind === 'entry') onPartnerQueueEntry(message.entry);
   }
 
-  /** To whoever in the house it is for. */
-  #handOn(message: HandedOn): void {
+  /** Forwards a message to the component that handles it. */
+  #forward(message: ForwardedMessage): void {
     const { transfers, tests, onCopies, onLines, onRinging, onCallbackOver } = this.#options;
     switch (message.kind) {
       case 'legTaken':
         transfers.onTaken(message.legId);
         break;
-      case 'strayLeg':
-        transfers.onStray(message);
+      case 'detachedLeg':
+        transfers.onDetachedLeg(message);
         break;
       case 'copies':
       case 'copiesOver':
@@ -296,15 +320,15 @@ export class Partner {
     }
   }
 
-  #hasHeardAll(): void {
+  #onSyncComplete(): void {
     this.#isSynced = true;
     this.#options.queue.apply({ kind: 'partnerSynced' });
-    this.#options.onSynced(this.#told);
+    this.#options.onSynced(this.#reportedCallIds);
   }
 
-  /** It tells everything anew. */
-  #forgetAll(): void {
-    this.#told = new Set();
+  /** Discards the partner's state because it is about to be resent. */
+  #resetPartnerState(): void {
+    this.#reportedCallIds = new Set();
     this.#isSynced = false;
     this.#isDrained = false;
     this.#unanswered.clear();
@@ -317,19 +341,19 @@ export class Partner {
       if (callId === answered) this.#unanswered.delete(sipCallId);
   }
 
-  async #serve(question: Question): Promise<void> {
+  async #serve(question: PartnerRequest): Promise<void> {
     try {
-      this.tell(await this.#answerTo(question));
+      this.send(await this.#buildResponse(question));
     } catch (error) {
       this.#options.log.error(
         { err: error, asked: question.kind },
         'what the partner asked for was not done',
       );
-      if (question.kind === 'askLeg') this.tell({ kind: 'givenLeg', id: question.id });
+      if (question.kind === 'requestLeg') this.send({ kind: 'givenLeg', id: question.id });
     }
   }
 
-  async #answerTo(question: Question): Promise<Answer> {
+  async #buildResponse(question: PartnerRequest): Promise<PartnerResponse> {
     const { onCommand, transfers } = this.#options;
     const { id } = question;
     if (question.kind === 'command')
@@ -338,16 +362,16 @@ export class Partner {
     return { kind: 'givenLeg', id, ...(given === undefined ? {} : { given }) };
   }
 
-  #answered(id: number, answer: Answer | undefined): void {
-    const asked = this.#asked.get(id);
+  #resolveRequest(id: number, answer: PartnerResponse | undefined): void {
+    const asked = this.#pendingRequests.get(id);
     if (asked === undefined) return;
-    this.#asked.delete(id);
+    this.#pendingRequests.delete(id);
     asked.timer.cancel();
     asked.resolve(answer);
   }
 }
 
-/** What the partner's queue says, as ours takes it. */
+/** Converts a message from the partner's ACD into an event for the local one. */
 export function eventOf(message: QueueMessage): DispatchEvent {
   switch (message.kind) {
     case 'entry':

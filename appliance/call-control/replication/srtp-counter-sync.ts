@@ -1,60 +1,66 @@
 /**
- * Sees to it that the partner's relay counts the packets of calls that are encrypted as ours does, so that whoever talks goes on
- * hearing when it takes over (docs/adr/0040). Without this process, or when it is late, the survivor finds that out and the
- * phone gets fresh keys.
+ * Keeps the SRTP packet counters of the partner's rtpengine in sync with the local ones, so that audio continues after
+ * a takeover (docs/adr/0040). If this process is down or late, the surviving node detects the mismatch and rekeys the
+ * call.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { RelayRecords } from '../../../cluster/live-state/relay-records.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
-import { judgeCounting, missingCounters, type Counting } from '../media/srtp-counters.js';
-import { encryptingIn, isTalk } from '../calls/call-session.js';
+import { checkCounterContinuity, missingCounters, type CounterStatus } from '../media/srtp-counters.js';
+import { srtpLegTags, isTwoWayAudio } from '../calls/call-session.js';
 
-export interface CopiedCountersOptions {
-  /** What this node's relay writes down. */
+export interface SrtpCounterSyncOptions {
+  /** The records that the local rtpengine writes. */
   readonly own: Pick<RelayRecords, 'read' | 'complete' | 'close'>;
-  /** What the partner's has, in the local replica; undefined: there is none. */
+  /** The local replica of the partner's records; undefined if there is no partner. */
   readonly partner: Pick<RelayRecords, 'read' | 'close'> | undefined;
-  readonly media: Pick<MediaPort, 'writeDown'>;
-  /** Without it there is no hurry. */
-  readonly isPartnerThere: () => boolean;
+  readonly media: Pick<MediaPort, 'persistCall'>;
+  /** Whether the partner is up. If not, syncing is not urgent. */
+  readonly isPartnerUp: () => boolean;
   readonly calls: () => readonly CallState[];
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const LOOK_EVERY_MS = 10_000;
-/** A copy finds the right number as long as it is not 32,768 packets behind: eleven minutes. */
-const OLD_AFTER_MS = 300_000;
-/** Who has sent no packet is waited for longer each time. */
+const POLL_INTERVAL_MS = 10_000;
+/** A replica derives the correct packet index as long as it is less than 32,768 packets (eleven minutes) behind. */
+const STALE_AFTER_MS = 300_000;
+/** Increasing waits for a party that has not sent a packet yet. */
 const LISTEN_MS = [300, 1000, 2000, 4000, 8000, 16_000, 30_000];
-/** Before those. After a planned move a party that is a little late would get fresh keys for nothing. */
-const AFTER_DEATH_MS = [0, 100];
-/** After waits up to this one the calls may still be on their way to this node's call control. */
+/**
+ * Extra early checks after a node failure. After a planned move they would needlessly rekey a party that is slightly
+ * late.
+ */
+const AFTER_FAILURE_MS = [0, 100];
+/** After waits up to this length, the calls may not have reached this node's call control yet. */
 const SOON_MS = 1000;
 /**
- * The relay writes each call several times while it is worked on, and each look goes through all calls. Who has not talked for
- * minutes misses nothing.
+ * Batches updates, because rtpengine writes a call several times during setup and each pass scans all calls. The delay
+ * is harmless for a call that is not yet minutes old.
  */
-const GATHER_MS = 100;
-/** Right after a death all are written, and there is more to do. The partner needs longer to come back. */
-const GATHER_ALONE_MS = 2000;
+const BATCH_DELAY_MS = 100;
+/**
+ * Longer batching without a partner: right after a node failure all calls are rewritten and the node is busy. The
+ * partner takes longer than this to return.
+ */
+const BATCH_DELAY_NO_PARTNER_MS = 2000;
 
-export class CopiedCounters {
-  readonly #options: CopiedCountersOptions;
+export class SrtpCounterSync {
+  readonly #options: SrtpCounterSyncOptions;
   readonly #written = new Set<string>();
-  /** By call at the relay: when the partner was last told how far it is. */
-  readonly #toldMs = new Map<string, number>();
+  /** When the counters were last made available to the partner, keyed by media call ID. */
+  readonly #syncedMs = new Map<string, number>();
   #isStopped = false;
   #timer: Timer | undefined;
 
-  constructor(options: CopiedCountersOptions) {
+  constructor(options: SrtpCounterSyncOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#timer = this.#options.clock.schedule(LOOK_EVERY_MS, () => void this.#look());
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#poll());
   }
 
   stop(): void {
@@ -64,20 +70,22 @@ export class CopiedCounters {
     for (const records of [own, partner]) records?.close();
   }
 
-  /** The relay has written the call anew. */
+  /** Called when rtpengine has rewritten a call's record. */
   onWritten(mediaCallId: string): void {
-    this.#toldMs.delete(mediaCallId);
+    this.#syncedMs.delete(mediaCallId);
     this.#written.add(mediaCallId);
     if (this.#written.size > 1) return;
-    const { clock, isPartnerThere } = this.#options;
-    clock.schedule(isPartnerThere() ? GATHER_MS : GATHER_ALONE_MS, () => void this.#complete());
+    const { clock, isPartnerUp } = this.#options;
+    clock.schedule(isPartnerUp() ? BATCH_DELAY_MS : BATCH_DELAY_NO_PARTNER_MS, () => void this.#complete());
   }
 
   /**
-   * After a takeover, when our relay has written down all calls: compares how it counts with how the partner's did. Never rejects.
-   * @param calls as the partner had them; they need not go on here yet
-   * @param isPlanned our relay may have had them a moment ago, and is behind until packets have come: then these are waited for
-   * @param onLost told of encrypted calls in which somebody may hear nothing, each once, by their names at the relay
+   * Compares the local SRTP counters with the partner's after a takeover, once the local rtpengine has saved all calls.
+   * Never rejects.
+   * @param calls The calls as the partner had them; they need not have resumed here yet.
+   * @param isPlanned After a planned move the local rtpengine may have owned the calls recently and lags until packets
+   *   arrive, so packets are awaited first.
+   * @param onLost Receives the media call IDs of encrypted calls in which a party may hear nothing, each once.
    */
   async compare(
     calls: readonly CallState[],
@@ -85,52 +93,65 @@ export class CopiedCounters {
     onLost: (mediaCallIds: ReadonlySet<string>) => void,
   ): Promise<void> {
     const { partner, clock, log } = this.#options;
-    let unheard: readonly CallState[] = calls.filter(isEncrypted);
-    // They were written before anybody here knew of them.
-    for (const mediaCallId of idsOf(unheard)) this.onWritten(mediaCallId);
+    let undecided: readonly CallState[] = calls.filter(isEncrypted);
+    // These records were written before this process knew about the calls.
+    for (const mediaCallId of idsOf(undecided)) this.onWritten(mediaCallId);
     try {
-      // Once: a partner that lives removes it in a moment.
-      const before = await partner?.read(idsOf(unheard));
-      for (const listenMs of isPlanned ? LISTEN_MS : [...AFTER_DEATH_MS, ...LISTEN_MS]) {
-        if (unheard.length === 0 || this.#isStopped) return;
+      // Read only once, because a partner that is still up deletes its records shortly.
+      const before = await partner?.read(idsOf(undecided));
+      for (const listenMs of isPlanned ? LISTEN_MS : [...AFTER_FAILURE_MS, ...LISTEN_MS]) {
+        if (undecided.length === 0 || this.#isStopped) return;
         if (listenMs > 0) await clock.sleep(listenMs);
-        if (listenMs > SOON_MS) unheard = this.#stillTalking(unheard);
-        const judged = await this.#judge(unheard, before, listenMs > 0);
+        if (listenMs > SOON_MS) undecided = this.#stillTalking(undecided);
+        const judged = await this.#compareCounters(undecided, before, listenMs > 0);
         const lost = judged.flatMap(({ call, is }) => (is === 'lost' ? call.mediaCallId : []));
-        unheard = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
+        undecided = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
         if (lost.length > 0) onLost(new Set(lost));
       }
-      if (unheard.length > 0)
-        log.info({ mediaCallIds: idsOf(unheard) }, 'encrypted calls keep their keys, a party sends nothing');
+      if (undecided.length > 0)
+        log.info(
+          { mediaCallIds: idsOf(undecided) },
+          'encrypted calls keep their keys, a party sends nothing',
+        );
     } catch (error) {
       log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
-      onLost(new Set(idsOf(unheard)));
+      onLost(new Set(idsOf(undecided)));
     }
   }
 
-  /** @param isStale the relay has to write them anew first @throws LIVE_STATE_AWAY */
-  async #judge(
+  /**
+   * Compares the counters of each call.
+   * @param isStale Whether rtpengine must save the calls again first.
+   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   */
+  async #compareCounters(
     calls: readonly CallState[],
     before: ReadonlyMap<string, string> | undefined,
     isStale: boolean,
-  ): Promise<readonly { readonly call: CallState; readonly is: Counting }[]> {
-    // All at once, since somebody may hear nothing meanwhile.
+  ): Promise<readonly { readonly call: CallState; readonly is: CounterStatus }[]> {
+    // Run in parallel, because a party may hear nothing in the meantime.
     const areWritten = await Promise.all(
-      calls.map(async (call) => !isStale || (await this.#writeDown(call))),
+      calls.map(async (call) => !isStale || (await this.#persistCall(call))),
     );
     const now = await this.#options.own.read(idsOf(calls));
     return calls.map((call, index) => {
-      const { mediaCallId: id, miscountedId } = call;
-      if (miscountedId === id || areWritten[index] !== true) return { call, is: 'lost' };
-      return { call, is: judgeCounting(before?.get(id) ?? '', now.get(id) ?? '', encryptingIn(call)) };
+      const { mediaCallId: id, rekeyDueMediaCallId } = call;
+      if (rekeyDueMediaCallId === id || areWritten[index] !== true) return { call, is: 'lost' };
+      return {
+        call,
+        is: checkCounterContinuity(before?.get(id) ?? '', now.get(id) ?? '', srtpLegTags(call)),
+      };
     });
   }
 
-  /** A call on hold was written down when that began, and whoever has joined one since counts from then on. */
+  /**
+   * Keeps the calls that are still connected with the same SRTP legs. A held call was saved when the hold began, and a
+   * newly joined leg has new counters.
+   */
   #stillTalking(calls: readonly CallState[]): readonly CallState[] {
-    const nameOf = (call: CallState): string => [call.mediaCallId, ...encryptingIn(call)].join(' ');
-    const talks = new Set(this.#encrypted().filter(isTalk).map(nameOf));
-    return calls.filter((call) => talks.has(nameOf(call)));
+    const nameOf = (call: CallState): string => [call.mediaCallId, ...srtpLegTags(call)].join(' ');
+    const connected = new Set(this.#encrypted().filter(isTwoWayAudio).map(nameOf));
+    return calls.filter((call) => connected.has(nameOf(call)));
   }
 
   #encrypted(): readonly CallState[] {
@@ -146,32 +167,35 @@ export class CopiedCounters {
       for (const call of due) {
         const record = records.get(call.mediaCallId);
         if (record === undefined) continue;
-        const missing = missingCounters(record, encryptingIn(call));
+        const missing = missingCounters(record, srtpLegTags(call));
         if (missing !== undefined) await own.complete(call.mediaCallId, record, missing);
-        this.#toldMs.set(call.mediaCallId, clock.monotonicMs());
+        this.#syncedMs.set(call.mediaCallId, clock.monotonicMs());
       }
     } catch (error) {
       log.debug({ err: error }, 'the partner does not know how far encrypted calls are');
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { clock } = this.#options;
     const isOpen = new Set(idsOf(this.#encrypted()));
-    for (const id of this.#toldMs.keys()) if (!isOpen.has(id)) this.#toldMs.delete(id);
+    for (const id of this.#syncedMs.keys()) if (!isOpen.has(id)) this.#syncedMs.delete(id);
     const isOld = (id: string): boolean =>
-      clock.monotonicMs() - (this.#toldMs.get(id) ?? -Infinity) >= OLD_AFTER_MS;
-    // One after the other: others have orders for the relay.
+      clock.monotonicMs() - (this.#syncedMs.get(id) ?? -Infinity) >= STALE_AFTER_MS;
+    // Save one call at a time so that other rtpengine commands are not delayed.
     for (const call of this.#encrypted())
-      if (!this.#isStopped && isOld(call.mediaCallId)) await this.#writeDown(call);
+      if (!this.#isStopped && isOld(call.mediaCallId)) await this.#persistCall(call);
     if (!this.#isStopped) this.start();
   }
 
-  /** Never rejects. @returns whether the relay has taken the order */
-  async #writeDown({ mediaCallId }: CallState): Promise<boolean> {
+  /**
+   * Makes rtpengine save a call. Never rejects.
+   * @returns Whether rtpengine accepted the command.
+   */
+  async #persistCall({ mediaCallId }: CallState): Promise<boolean> {
     const { media, log } = this.#options;
     try {
-      await media.writeDown(mediaCallId);
+      await media.persistCall(mediaCallId);
       return true;
     } catch (error) {
       log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
@@ -181,7 +205,7 @@ export class CopiedCounters {
 }
 
 function isEncrypted(call: CallState): boolean {
-  return encryptingIn(call).length > 0;
+  return srtpLegTags(call).length > 0;
 }
 
 function idsOf(calls: readonly CallState[]): readonly string[] {

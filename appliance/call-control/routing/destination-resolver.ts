@@ -1,4 +1,4 @@
-/** How a seat or a number outside is reached: contacts, who is shown as calling, how long it rings, which media. */
+/** Resolves a seat or an external number to its contacts, caller ID, ring timeout and media profile. */
 import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephone-number.js';
 import { writeNumber } from '../../../firmware-config/derive/dialled-forms.js';
 import type { Telephony, TelephonyTrunk, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
@@ -6,45 +6,45 @@ import { trunkUri } from '../../../firmware-config/derive/trunk-uri.js';
 import type { CallState, Target } from '../calls/model/call-types.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { Credentials } from '../ports/signalling-port.js';
-import type { RoutingDocument } from './model/routing-types.js';
+import type { RoutingConfig } from './model/routing-types.js';
 import type { Route } from '../calls/call-session.js';
 
-/** Service addresses by their homes. */
+/** Service addresses, keyed by home node ID. */
 export type ServiceAddresses = ReadonlyMap<string, string>;
 
-/** Of a seat that somebody dials; the queue has its own time, and ends it itself. */
+/** Ring timeout for a directly dialled seat. The ACD applies its own timeout to queue calls. */
 const SEAT_RING_MS = 60_000;
-/** Emergencies ring until somebody answers. */
+/** Long, because emergencies ring until answered. */
 const QUEUE_RING_MS = 600_000;
 const TRUNK_RING_MS = 60_000;
 
-/** What a desk phone shows before the department, in a few characters. */
-const WORDS = {
+/** Short labels that a desk phone displays before the department name. */
+const DISPLAY_LABELS = {
   zh: { emergency: '急', withheld: '号码隐藏', asked: '回电', lost: '断线回电' },
   en: { emergency: 'EMERGENCY', withheld: 'number withheld', asked: 'call back', lost: 'cut off, call back' },
 } as const;
 
-export interface RouteFinderOptions {
+export interface DestinationResolverOptions {
   readonly telephony: Telephony;
-  readonly routing: () => Pick<RoutingDocument, 'numberPlan' | 'departments'>;
+  readonly routing: () => Pick<RoutingConfig, 'numberPlan' | 'departments'>;
   readonly seats: {
     findSeat(seatId: string): TelephonySeat | undefined;
     devicesOf(seatId: string): Route['devices'];
-    callTakerOf(seatId: string): string | undefined;
+    agentOf(seatId: string): string | undefined;
     isBusy(seatId: string): boolean;
   };
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
 }
 
-export class RouteFinder {
-  readonly #options: RouteFinderOptions;
+export class DestinationResolver {
+  readonly #options: DestinationResolverOptions;
 
-  constructor(options: RouteFinderOptions) {
+  constructor(options: DestinationResolverOptions) {
     this.#options = options;
   }
 
-  /** @returns undefined when nobody can be reached there now */
+  /** Resolves a target; returns undefined if it is currently unreachable. */
   find(target: Target, state: CallState): Route | undefined {
     return target.kind === 'seat' ? this.#findSeat(target.seatId, state) : this.#findTrunk(target, state);
   }
@@ -54,11 +54,10 @@ export class RouteFinder {
     const seat = seats.findSeat(seatId);
     const devices = seats.devicesOf(seatId);
     if (seat === undefined || devices.length === 0) return undefined;
-    if (isRecall(state) && (seats.callTakerOf(seatId) === undefined || seats.isBusy(seatId)))
-      return undefined;
+    if (isRecall(state) && (seats.agentOf(seatId) === undefined || seats.isBusy(seatId))) return undefined;
     return {
       devices,
-      from: { number: this.#numberOf(state), name: this.#whyOf(state) },
+      from: { number: this.#numberOf(state), name: this.#displayNameOf(state) },
       headers: {},
       localAddress: addresses.get(state.home),
       credentials: undefined,
@@ -76,10 +75,11 @@ export class RouteFinder {
     if (trunk === undefined) return undefined;
     const isEmergency = number === telephony.emergencyOutside.number;
     const dialled = isEmergency ? (trunk.emergencyOutsideNumber ?? number) : number;
-    // A caller who is sent on is shown as himself, or not at all; a seat as the house.
+    // A forwarded external caller is presented with the original number or anonymously; a seat with the hospital's
+    // caller ID.
     const shown = caller.party.kind === 'trunk' ? caller.party.number : trunk.callerId;
     return {
-      ...wayOver(trunk, dialled, shown, routing().numberPlan),
+      ...routeOverTrunk(trunk, dialled, shown, routing().numberPlan),
       localAddress: addresses.get(home),
       credentials: credentialsOf(trunk.id),
       ringMs: TRUNK_RING_MS,
@@ -88,21 +88,21 @@ export class RouteFinder {
     };
   }
 
-  /** What the call is about, on the display of the phone that rings; undefined for a colleague's. */
-  #whyOf(state: CallState): string | undefined {
+  /** Builds the display name that describes the call on the ringing phone; undefined for a direct internal call. */
+  #displayNameOf(state: CallState): string | undefined {
     const { departmentId, callback, caller } = state;
     const { telephony, routing } = this.#options;
     const [language = 'zh'] = telephony.prompts.languageOrder;
-    const words = WORDS[language];
+    const words = DISPLAY_LABELS[language];
     const department = routing().departments.find(({ id }) => id === departmentId);
-    const said = [
+    const labels = [
       ...(isUrgent(state) ? [words.emergency] : []),
-      // Also where the number is shown: whoever sees it has to know that it is not to be told.
+      // Show this even when an emergency reveals the number, so that the agent knows not to disclose it.
       ...(caller.party.kind === 'trunk' && caller.party.number === '' ? [words.withheld] : []),
       ...(callback === undefined ? [] : [words[callback.reason]]),
       ...(department === undefined ? [] : [department.names[language]]),
     ];
-    return said.length === 0 ? undefined : said.join(' ');
+    return labels.length === 0 ? undefined : labels.join(' ');
   }
 
   #numberOf(state: CallState): string {
@@ -113,16 +113,19 @@ export class RouteFinder {
 }
 
 /**
- * Nobody has taken a patient who was sent on: whoever sent him is rung once more, unless he has left or talks to somebody else
- * by now. Then the patient waits for a colleague; somebody who came from no queue could not.
+ * Whether this is the recall of a failed transfer. The transferor is rung once more unless logged out or in another
+ * call, in which case the patient is re-enqueued. That applies only to calls that came from a queue.
  */
 function isRecall({ caller, departmentId, answeredWallMs, place, transfer }: CallState): boolean {
   const isPatient = caller.party.kind === 'trunk' && departmentId !== undefined;
   return isPatient && answeredWallMs !== undefined && place === undefined && transfer === undefined;
 }
 
-/** @param caller whom the called shall see; what is no number is withheld */
-export function wayOver(
+/**
+ * Builds the destination and identity headers for a call over a trunk.
+ * @param caller The number to present; anything that is not a valid number is withheld.
+ */
+export function routeOverTrunk(
   trunk: TelephonyTrunk,
   number: string,
   caller: string,
@@ -136,7 +139,7 @@ export function wayOver(
     from: { number: shown === undefined ? 'anonymous' : write(shown), name: undefined },
     headers: {
       'P-Asserted-Identity': `<sip:${write(callerId)}@localhost>`,
-      // Or the carrier shows the house in place of nobody (RFC 3325 9.3).
+      // Without this the carrier would present the hospital's number instead of withholding it (RFC 3325 9.3).
       ...(shown === undefined ? { Privacy: 'id' } : {}),
     },
   };

@@ -1,4 +1,7 @@
-/** What the clock on the wall of the hospital shows: call control is started in the time zone of the site document. */
+/**
+ * Converts a timestamp to the hospital's local time. Call control is started in the time zone of the site
+ * configuration.
+ */
 import type { LocalTime } from './model/business-hours.js';
 
 export function localTimeOf(wallMs: number): LocalTime {

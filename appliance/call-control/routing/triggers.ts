@@ -1,28 +1,28 @@
 /**
- * What people and recognisers say of a call that is here: a key, a word, the call-taker's hot key. Decided by rules
- * (routing/model/decide-trigger.ts), done to the call, noted with what came of it.
+ * Applies triggers to local calls: DTMF digits, keywords from people or recognisers, and the agent's hot key. The rules
+ * decide the action (routing/decide-trigger.ts), and each trigger is recorded with its outcome.
  */
 import type { Log } from '../../../cluster/base/log.js';
-import { talksOn } from '../calls/model/call-draft.js';
+import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import type { LocalTime } from './model/business-hours.js';
 import { findOpen } from './model/decide-route.js';
 import { decideTrigger, type TriggerDecision, type TriggerInput } from './model/decide-trigger.js';
-import type { RoutingDocument, TriggerAction } from './model/routing-types.js';
-import type { RunningCall } from '../calls/call-session.js';
+import type { RoutingConfig, TriggerAction } from './model/routing-types.js';
+import type { CallSession } from '../calls/call-session.js';
 
 export interface TriggersOptions {
-  readonly routing: () => RoutingDocument;
-  /** Who answers what nobody else does. */
+  readonly routing: () => RoutingConfig;
+  /** Returns the default department. */
   readonly mainDepartment: () => string;
   readonly now: () => LocalTime;
-  /** By call id. */
-  readonly running: () => ReadonlyMap<string, RunningCall>;
-  /** It is being taken over: nothing can be done with its legs yet. */
+  /** Active calls, keyed by call ID. */
+  readonly running: () => ReadonlyMap<string, CallSession>;
+  /** Whether the call is being taken over, so that its legs cannot be used yet. */
   readonly isExpected: (callId: string) => boolean;
-  /** Whoever sits there is there for emergencies. */
+  /** Whether the seat is an emergency seat. */
   readonly takesEmergencies: (seatId: string) => boolean;
-  readonly callbacks: { canKeep(state: CallState): boolean };
+  readonly callbacks: { canCallBack(state: CallState): boolean };
   readonly observer: {
     /** Records a trigger and returns the ID of the record. */
     onTrigger(callId: string, input: TriggerInput, decision: TriggerDecision, outcome: string): string;
@@ -39,8 +39,9 @@ export class Triggers {
   }
 
   /**
-   * @returns what was decided, and what came of it: `done`, `nothing` when no rule fits, `tooLate` when the call does
-   * not wait any more; undefined for a call that is not here
+   * Applies a trigger to a call.
+   * @returns The decision and its outcome, such as `done`, `nothing` if no rule matches, or `tooLate` if the call is no
+   *   longer queued; undefined if the call is not on this node.
    */
   trigger(callId: string, input: TriggerInput): (TriggerDecision & { readonly outcome: string }) | undefined {
     const { running, routing, observer, log } = this.#options;
@@ -54,7 +55,10 @@ export class Triggers {
     return { ...decision, outcome };
   }
 
-  /** An emergency is none any more; whoever was only moved waits again where he did. @returns false when there is nothing to undo */
+  /**
+   * Undoes an emergency, or returns a moved call to its previous queue.
+   * @returns false if there is nothing to undo.
+   */
   undo(callId: string): boolean {
     const call = this.#options.running().get(callId);
     if (call === undefined) return false;
@@ -68,8 +72,11 @@ export class Triggers {
     return true;
   }
 
-  /** A department to which only emergency numbers lead keeps its few seats for them: he waits where others do. */
-  #leaveEmergencies(call: RunningCall): void {
+  /**
+   * Moves the call to the default department if its current one is reached only by emergency numbers, whose few seats
+   * must stay free.
+   */
+  #leaveEmergencies(call: CallSession): void {
     const { routing, mainDepartment, now } = this.#options;
     const { place } = call.state;
     const leading = routing().numbers.filter((rule) => rule.departmentId === place?.departmentId);
@@ -79,67 +86,75 @@ export class Triggers {
     call.apply({ kind: 'movedByTrigger', place: { ...place, departmentId, priority: 0, skills: [] } });
   }
 
-  /** The call that the seat is in becomes an emergency: whoever talks stays until an emergency seat has it. @returns prompt */
+  /**
+   * Escalates the seat's current call to an emergency. The agent stays connected until an emergency seat answers.
+   * @returns The prompt to play.
+   */
   hotKey(seatId: string): string {
     const { running, isExpected } = this.#options;
     const call = [...running().values()].find(({ state }) => {
-      const isTalk = state.name === 'talking' || talksOn(state);
-      return isTalk && legOfSeat(state, seatId) !== undefined && !isExpected(state.callId);
+      const isTwoWayAudio = state.name === 'talking' || staysConnected(state);
+      return isTwoWayAudio && legOfSeat(state, seatId) !== undefined && !isExpected(state.callId);
     });
     if (call === undefined) return 'noCall';
     const result = this.trigger(call.state.callId, { kind: 'hotKey' });
     return result?.outcome === 'done' || result?.outcome === 'already' ? 'emergencyRaised' : 'noCall';
   }
 
-  /** A recording names the key that does it: it is only played where that is so. */
+  /**
+   * Whether a digit triggers this action in the department. A prompt that names the digit is played only if it does.
+   */
   hasKey(key: string, action: TriggerAction['kind'], departmentId: string): boolean {
     return decideTrigger(this.#options.routing(), { kind: 'key', key, departmentId }).action.kind === action;
   }
 
-  onKey(call: RunningCall, legId: string, key: string): void {
+  onDtmf(call: CallSession, legId: string, key: string): void {
     const { place, caller, callId, departmentId = '' } = call.state;
-    if ((place === undefined && !isSentOn(call.state)) || legId !== caller.legId) return;
+    if ((place === undefined && !isBeingTransferred(call.state)) || legId !== caller.legId) return;
     this.trigger(callId, { kind: 'key', key, departmentId: place?.departmentId ?? departmentId });
   }
 
-  #act(call: RunningCall, { action, reason }: TriggerDecision, input: TriggerInput): string {
+  #act(call: CallSession, { action, reason }: TriggerDecision, input: TriggerInput): string {
     const { state } = call;
     const { place } = state;
     if (action.kind === 'none') return 'nothing';
     const word = reason.values['word'] ?? reason.values['key'] ?? '';
     const trigger = `${input.kind}${word === '' ? '' : ` ${word}`}`;
     if (action.kind === 'emergency') {
-      if (place === undefined) return this.#handToEmergency(call, trigger);
+      if (place === undefined) return this.#escalateConnectedCall(call, trigger);
       if (place.trigger !== undefined) return 'already';
       call.apply({ kind: 'emergencyRaised', trigger });
       return 'done';
     }
     if (place === undefined) return 'tooLate';
-    if (action.kind === 'callback') return this.#keepFor(call);
+    if (action.kind === 'callback') return this.#requestCallback(call);
     const { priority, skills } = action;
-    // At night he would wait for nobody.
+    // Resolve to an open department; otherwise the caller would wait in a closed one.
     const departmentId = findOpen(this.#options.routing(), action.departmentId, this.#options.now())?.id;
     if (departmentId === undefined) return 'closed';
     const before = { departmentId: place.departmentId, priority: place.priority, skills: place.skills };
-    // The same key may be pressed twice.
+    // Keep the original position, because the same digit may be pressed twice.
     const movedFrom = place.movedFrom ?? before;
     call.apply({ kind: 'movedByTrigger', place: { ...place, departmentId, priority, skills, movedFrom } });
     return 'done';
   }
 
-  #keepFor(call: RunningCall): string {
+  #requestCallback(call: CallSession): string {
     if (call.state.place?.trigger !== undefined) return 'emergency';
-    if (!this.#options.callbacks.canKeep(call.state)) return 'noNumber';
+    if (!this.#options.callbacks.canCallBack(call.state)) return 'noNumber';
     call.apply({ kind: 'callbackAsked' });
     return 'done';
   }
 
-  /** Somebody talks already: he goes on until an emergency seat has taken the call, if he does not sit at one himself. */
-  #handToEmergency(call: RunningCall, trigger: string): string {
+  /**
+   * Escalates a call that is not queued. An agent at an emergency seat keeps it; any other stays connected until an
+   * emergency seat answers.
+   */
+  #escalateConnectedCall(call: CallSession, trigger: string): string {
     const { state } = call;
     const by = [state.other, state.caller].find((leg) => leg?.party.kind === 'seat');
-    const isInGoodHands = by?.party.kind === 'seat' && this.#options.takesEmergencies(by.party.seatId);
-    if (state.name === 'talking' && isInGoodHands) {
+    const isEmergencySeat = by?.party.kind === 'seat' && this.#options.takesEmergencies(by.party.seatId);
+    if (state.name === 'talking' && isEmergencySeat) {
       if (state.isEmergency) return 'already';
       call.apply({ kind: 'emergencyRaised', trigger });
       return 'done';
@@ -148,7 +163,7 @@ export class Triggers {
     if (department === undefined || this.#options.isExpected(state.callId)) return 'tooLate';
     const { departmentId, priority, skills } = department;
     const place = { departmentId, priority, skills, arrivedWallMs: state.openedWallMs, trigger };
-    if (isSentOn(state)) call.apply({ kind: 'queued', place });
+    if (isBeingTransferred(state)) call.apply({ kind: 'queued', place });
     else if (state.name !== 'talking' || by === undefined) return 'tooLate';
     else
       call.apply({ kind: 'transferAsked', legId: by.legId, isReferred: false, to: { kind: 'queue', place } });
@@ -156,10 +171,13 @@ export class Triggers {
   }
 }
 
-/** A patient whom somebody has sent on to a colleague who has not answered yet. Who is rung outside may be the ambulance. */
-function isSentOn({ name, place, caller, ringing }: CallState): boolean {
-  const isInHouse = Object.values(ringing).every(({ target }) => target.kind === 'seat');
-  return name === 'seeking' && place === undefined && caller.party.kind === 'trunk' && isInHouse;
+/**
+ * Whether a patient is being transferred to a seat that has not answered yet. External targets are excluded because
+ * they may be an ambulance.
+ */
+function isBeingTransferred({ name, place, caller, ringing }: CallState): boolean {
+  const isInternal = Object.values(ringing).every(({ target }) => target.kind === 'seat');
+  return name === 'seeking' && place === undefined && caller.party.kind === 'trunk' && isInternal;
 }
 
 function legOfSeat({ caller, other }: CallState, seatId: string): Leg | undefined {

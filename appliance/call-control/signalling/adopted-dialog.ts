@@ -1,7 +1,8 @@
 /**
- * Dialogs of an application that is gone: the engine keeps them, with a word that the application stored (docs/
- * sip-engine.md, "Going on after a death"). drachtio-srf knows none of this: its connection carries the commands, and
- * its Dialog is made of what the engine tells. Of its private parts only the agent and its sockets are used (5.0.29).
+ * Adopts the dialogs of an application that is gone. The engine keeps them together with a payload that the application
+ * stored (see the recovery section of docs/sip-engine.md). drachtio-srf has no support for this, so the commands are
+ * sent over its connection and its Dialog is built from the engine's response. The only private parts used are its
+ * agent and sockets (5.0.29).
  */
 import type { Socket } from 'node:net';
 import Srf from 'drachtio-srf';
@@ -14,8 +15,8 @@ interface Party {
   readonly sdp: string;
 }
 
-/** The engine's answer to `adopt`. */
-interface DialogFacts {
+/** The engine's response to `adopt`. */
+interface DialogInfo {
   readonly id: string;
   readonly kind: 'INVITE' | 'SUBSCRIBE';
   readonly role: 'uas' | 'uac';
@@ -28,21 +29,23 @@ interface DialogFacts {
 
 export interface WantedDialogs {
   readonly homes: readonly string[];
-  readonly kind: DialogFacts['kind'];
+  readonly kind: DialogInfo['kind'];
   readonly portion?: number;
 }
 
 export interface AdoptedDialog {
   readonly dialog: SrfDialog;
-  /** `confirmed`, or an earlier state of a dialog that nobody has answered. */
+  /** `confirmed`, or an earlier state if the dialog is unanswered. */
   readonly state: string;
-  /** Somebody calls us and has heard ringing: his INVITE is still open, and comes to this process as a new one does. */
+  /**
+   * Whether this is an incoming call that is still ringing. Its INVITE is redelivered to this process like a new one.
+   */
   readonly isComing: boolean;
-  /** What its application has stored; empty: nothing. */
+  /** The payload that the application stored; empty if none. */
   readonly payload: string;
 }
 
-function isComing({ role, state }: DialogFacts): boolean {
+function isComing({ role, state }: DialogInfo): boolean {
   return role === 'uas' && state === 'early';
 }
 
@@ -74,22 +77,27 @@ function agentOf(srf: SrfApi): Agent {
 
 type Fail = (error: Error) => void;
 
-/** Nobody has answered or refused: there is no connection to the engine, or it broke. */
+/** The request got no response because the connection to the engine is missing or broke. */
 export class EngineGone extends Error {
   constructor() {
     super('the connection to the SIP engine broke before it answered');
   }
 }
 
-/** An engine that was restarted does not know what came over the connection before. */
+/**
+ * Whether the message's connection still exists. A restarted engine does not know requests from an earlier connection.
+ */
 export function isConnected(srf: SrfApi, { socket }: { readonly socket: unknown }): boolean {
   return agentOf(srf).mapServer.has(socket as Socket);
 }
 
 const waiting = new WeakMap<Socket, Set<Fail>>();
 
-/** Who waits on the connection; when it breaks drachtio-srf forgets them, and they would wait for ever. */
-function whoWaitsOn(socket: Socket): Set<Fail> {
+/**
+ * Returns the reject callbacks pending on a connection. drachtio-srf drops them when it breaks, so they would never
+ * settle.
+ */
+function pendingOn(socket: Socket): Set<Fail> {
   const known = waiting.get(socket);
   if (known !== undefined) return known;
   const made = new Set<Fail>();
@@ -101,13 +109,13 @@ function whoWaitsOn(socket: Socket): Set<Fail> {
 }
 
 /**
- * One command of our engine on the connection that is there.
- * @param onAnswer called before anything is read that the engine has sent after its answer
- * @throws the engine's refusal, as an Error; the same when the connection breaks
+ * Sends one of our engine's extension commands on the current connection.
+ * @param onAnswer Called synchronously, before any later message from the engine is read.
+ * @throws An Error if the engine refuses the command or the connection breaks.
  */
 function command(
   srf: SrfApi,
-  words: string,
+  commandLine: string,
   onAnswer: (answer: unknown) => void = () => undefined,
 ): Promise<unknown> {
   const agent = agentOf(srf);
@@ -115,33 +123,33 @@ function command(
   if (socket === undefined || connection === undefined)
     return Promise.reject(new Error('there is no connection to the SIP engine'));
   return new Promise((resolve, reject) => {
-    const waitingHere = whoWaitsOn(socket).add(reject);
-    connection.pendingRequests.set(agent.wp.send(socket, words), ([outcome, field = '']) => {
+    const waitingHere = pendingOn(socket).add(reject);
+    connection.pendingRequests.set(agent.wp.send(socket, commandLine), ([outcome, field = '']) => {
       waitingHere.delete(reject);
       if (outcome === 'OK') {
         const answer: unknown = field === '' ? undefined : JSON.parse(field);
         onAnswer(answer);
         resolve(answer);
-      } else reject(new Error(`the SIP engine refuses ${words.split('|', 1)[0] ?? ''}: ${field}`));
+      } else reject(new Error(`the SIP engine refuses ${commandLine.split('|', 1)[0] ?? ''}: ${field}`));
     });
   });
 }
 
-/** The request that began the dialog, or its answer, as whoever got it would have seen it. */
-function messageOf(dialog: DialogFacts, isAnswer: boolean): string {
+/** Reconstructs the request that created the dialog, or its response, as the recipient would have seen it. */
+function messageOf(dialog: DialogInfo, isAnswer: boolean): string {
   const { role, kind, id, callId, local, remote, payload } = dialog;
   const [caller, callee] = role === 'uas' ? [remote, local] : [local, remote];
   const sender = isAnswer ? callee : caller;
   return [
     isAnswer ? 'SIP/2.0 200 OK' : `${kind} sip:adopted SIP/2.0`,
-    // It goes nowhere; drachtio-srf wants one.
+    // A dummy Via, which drachtio-srf requires.
     `Via: SIP/2.0/UDP adopted.invalid;branch=z9hG4bK${id}`,
     `From: ${caller.party};tag=${caller.tag}`,
     `To: ${callee.party}${isAnswer ? `;tag=${callee.tag}` : ''}`,
     `Call-ID: ${callId}`,
     `CSeq: 1 ${kind}`,
     `Contact: ${sender.contact}`,
-    // Its application stores the event first (subscriptions.ts): drachtio-srf ends a subscription by it.
+    // The payload starts with the event (subscriptions.ts), which drachtio-srf needs to end a subscription.
     ...(kind === 'SUBSCRIBE' ? [`Event: ${payload.split(' ', 1)[0] ?? ''}`] : []),
     `Content-Length: ${String(Buffer.byteLength(sender.sdp))}`,
     '',
@@ -149,7 +157,7 @@ function messageOf(dialog: DialogFacts, isAnswer: boolean): string {
   ].join('\r\n');
 }
 
-function makeDialog(srf: SrfApi, facts: DialogFacts): SrfDialog {
+function makeDialog(srf: SrfApi, facts: DialogInfo): SrfDialog {
   const parts = Srf as unknown as Parts;
   const agent = agentOf(srf);
   const [socket] = agent.mapServer.keys();
@@ -165,15 +173,18 @@ function makeDialog(srf: SrfApi, facts: DialogFacts): SrfDialog {
   return dialog;
 }
 
-/** @returns what `takeDialog` needs, here or at the partner @throws the engine's refusal */
+/**
+ * Reads the record that `takeDialog` needs, on this node or the partner.
+ * @throws The engine's error.
+ */
 export async function readDialog(srf: SrfApi, dialogId: string): Promise<object> {
   return (await command(srf, `read|${dialogId}`)) as object;
 }
 
 /**
- * The dialog belongs to this service address from now on; the other side hears of it with the next re-INVITE.
- * @param known the one that we have, when it only changes its address
- * @throws the engine's refusal
+ * Moves a dialog to this service address. The remote party learns of it with the next re-INVITE.
+ * @param known The existing local dialog, if only its address changes.
+ * @throws The engine's error.
  */
 export async function takeDialog(
   srf: SrfApi,
@@ -183,62 +194,77 @@ export async function takeDialog(
 ): Promise<SrfDialog> {
   const taken: SrfDialog[] = [];
   await command(srf, `take|${addressId}\r\n${JSON.stringify(record)}`, (answer) => {
-    const facts = answer as DialogFacts;
+    const facts = answer as DialogInfo;
     if (known === undefined) taken.push(makeDialog(srf, facts));
     else known.local.contact = facts.local.contact;
   });
   return known ?? (taken[0] as SrfDialog);
 }
 
-/** It goes on elsewhere: nobody is told. @throws the engine's refusal */
+/**
+ * Drops a dialog that continues elsewhere, without sending a BYE.
+ * @throws The engine's error.
+ */
 export async function forgetDialog(srf: SrfApi, dialogId: string): Promise<void> {
   await command(srf, `forget|${dialogId}`);
 }
 
-/** An INVITE that we cannot serve goes on as if we did not answer: for us its caller cancels. @throws when it has no other way */
+/**
+ * Passes an INVITE to the engine's fallback, as if we had not responded. We see it as cancelled.
+ * @throws If the INVITE has no fallback.
+ */
 export async function sendElsewhere(srf: SrfApi, { stackTxnId }: SrfRequest): Promise<void> {
   await command(srf, `elsewhere|${stackTxnId}`);
 }
 
-/** Unless this is said again within 2 s, the INVITE goes on as by `sendElsewhere`. @throws when it has no other way, or an answer */
-export async function sayServing(srf: SrfApi, { stackTxnId }: SrfRequest): Promise<void> {
+/**
+ * Tells the engine that we are handling an INVITE. Unless repeated within 2 s, it is rerouted as by `sendElsewhere`.
+ * @throws If the INVITE has no fallback or is already answered.
+ */
+export async function reportServing(srf: SrfApi, { stackTxnId }: SrfRequest): Promise<void> {
   await command(srf, `serving|${stackTxnId}`);
 }
 
-/** Says that somebody will adopt the dialog, should this process die: requests in it wait for that. */
+/**
+ * Stores a payload, which marks the dialog for adoption if this process crashes. In-dialog requests then wait for the
+ * adoption.
+ */
 export async function storePayload(srf: SrfApi, dialogId: string, text: string): Promise<void> {
   await command(srf, `payload|${dialogId}\r\n${text}`);
 }
 
 /**
- * Takes dialogs of the tag that have no owner and that nobody here knows.
- * @param isKnown after a restart of the engine our own have no owner, either; they become ours again
+ * Adopts the orphaned dialogs of a tag: those that have no owner and are unknown to this process.
+ * @param isKnown Recognises our own dialogs, which also have no owner after an engine restart and are reclaimed.
  */
-export async function takeStrangers(
+export async function adoptOrphanedDialogs(
   srf: SrfApi,
   tag: string,
   isKnown: (dialogId: string, payload: string) => boolean,
 ): Promise<readonly SrfDialog[]> {
-  const strangers: SrfDialog[] = [];
+  const orphans: SrfDialog[] = [];
   const ids = (await command(srf, `dialogs|${tag}||INVITE`)) as readonly string[];
   await Promise.allSettled(
     ids.map((id) =>
       command(srf, `adopt|${id}`, (answer) => {
-        const facts = answer as DialogFacts;
+        const facts = answer as DialogInfo;
         if (facts.kind === 'INVITE' && !isComing(facts) && !isKnown(facts.id, facts.payload))
-          strangers.push(makeDialog(srf, facts));
+          orphans.push(makeDialog(srf, facts));
       }),
     ),
   );
-  return strangers;
+  return orphans;
 }
 
 /**
- * After the engine was restarted: drachtio-srf goes on sending over the connection that has gone, and the engine does not know
- * whose the dialogs are.
- * @returns those that it does not know: it has lost them, or cannot read them yet
+ * Reclaims dialogs after an engine restart, when drachtio-srf would keep using the old connection and the engine does
+ * not know their owner.
+ * @returns The dialogs that the engine does not know, because it has lost them or cannot read them yet.
  */
-export async function claimAgain(srf: SrfApi, dialogs: readonly SrfDialog[]): Promise<readonly SrfDialog[]> {
+export async function reclaimDialogs(
+  srf: SrfApi,
+  dialogs: readonly SrfDialog[],
+): Promise<readonly SrfDialog[]> {
   const [socket] = agentOf(srf).mapServer.keys();
   for (const dialog of dialogs)
     for (const message of [dialog.req, dialog.res]) if (message !== undefined) message.socket = socket;
@@ -246,27 +272,31 @@ export async function claimAgain(srf: SrfApi, dialogs: readonly SrfDialog[]): Pr
   return dialogs.filter((_, index) => answers[index]?.status === 'rejected');
 }
 
-/** @throws EngineGone when the connection to the engine breaks before the work is done: drachtio-srf would leave it at that */
+/**
+ * Awaits a drachtio-srf operation, which would otherwise never settle if the connection broke.
+ * @throws EngineGone if the connection to the engine breaks first.
+ */
 export function whileConnected<T>(srf: SrfApi, work: Promise<T>): Promise<T> {
   const [socket] = agentOf(srf).mapServer.keys();
   if (socket === undefined) {
-    // drachtio-srf has refused it for the same reason, in words of its own.
+    // drachtio-srf rejects for the same reason with its own error.
     work.catch(() => undefined);
     return Promise.reject(new EngineGone());
   }
   return new Promise((resolve, reject) => {
-    const waitingHere = whoWaitsOn(socket).add(reject);
+    const waitingHere = pendingOn(socket).add(reject);
     void work.then(resolve, reject).finally(() => waitingHere.delete(reject));
   });
 }
 
 /**
- * Takes every dialog of the tag that has no owner; one that ends meanwhile is left out.
- * @param wanted `homes`: whose service addresses they are at; empty: all. `portion`: how many are asked for at a time
- * @param isOurs of those that this process has: a restart of the engine has left them without an owner, and they go on
- * @param onDialog whoever wants to hear of its end has to listen now: a BYE that has waited for its adoption follows on
- * the heels of the answer, and drachtio-srf answers 481 to what it does not know
- * @throws the engine's refusal to name them
+ * Adopts every ownerless dialog of a tag, skipping any that ends meanwhile.
+ * @param wanted `homes` selects service addresses by home node ID (empty for all); `portion` is the batch size.
+ * @param isOurs Recognises dialogs that this process already has; an engine restart left them ownerless and they simply
+ *   continue.
+ * @param onDialog Must attach its listeners synchronously: a BYE that waited for the adoption follows the response
+ *   immediately, and drachtio-srf answers 481 for an unknown dialog.
+ * @throws The engine's error if it cannot list the dialogs.
  */
 export async function adoptDialogs(
   srf: SrfApi,
@@ -278,7 +308,7 @@ export async function adoptDialogs(
   const ids = (await command(srf, `dialogs|${tag}|${homes.join(',')}|${kind}`)) as readonly string[];
   const adopt = (id: string): Promise<unknown> =>
     command(srf, `adopt|${id}`, (answer) => {
-      const facts = answer as DialogFacts;
+      const facts = answer as DialogInfo;
       if (isOurs(facts.id)) return;
       const { state, payload } = facts;
       onDialog({ dialog: makeDialog(srf, facts), state, isComing: isComing(facts), payload });

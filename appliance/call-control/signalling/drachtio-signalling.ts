@@ -1,11 +1,12 @@
 /**
- * SIP by drachtio-srf: the only file that connects to an engine. Each leg is in exactly one state:
+ * Implements `SignallingPort` with drachtio-srf; the only file that connects to an engine. Each leg is in exactly one
+ * state:
  *
  *     incoming ──answer──► dialog ──BYE──► (gone)          outgoing ──2xx──► dialog
  *        └──refuse, CANCEL──► (gone)                          └──failed, end──► (gone)
  *
- * Whatever a handler throws ends the one leg that it was for: an exception in an event of drachtio-srf would end the
- * process, and with it every call.
+ * An exception in a handler ends only the leg concerned. Uncaught in a drachtio-srf event, it would crash the process
+ * that handles every call.
  */
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
@@ -26,19 +27,19 @@ import type {
 } from '../ports/signalling-port.js';
 import {
   adoptDialogs,
-  claimAgain,
+  reclaimDialogs,
   forgetDialog,
   isConnected,
   readDialog,
-  sayServing,
+  reportServing,
   sendElsewhere,
   storePayload,
   takeDialog,
-  takeStrangers,
+  adoptOrphanedDialogs,
   whileConnected,
 } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
-import { ABILITIES, OutgoingLeg } from './outgoing-leg.js';
+import { CAPABILITY_HEADERS, OutgoingLeg } from './outgoing-leg.js';
 import { signallingErrors } from './errors.js';
 import {
   authenticatedUser,
@@ -46,7 +47,7 @@ import {
   grantedSeconds,
   hostOfUri,
   isUnreadable,
-  keyOfInfo,
+  dtmfDigitOfInfo,
   listeningPortOf,
   readContacts,
   replacedBy,
@@ -87,63 +88,69 @@ interface Refusal {
 interface Leg {
   readonly legId: string;
   incoming?: Incoming;
-  /** He hears ringing. */
+  /** Whether a ringing response has been sent. */
   isRungBack?: boolean;
-  /** Until the engine is told again that he is being served. */
+  /** Timer for the next `serving` keepalive to the engine. */
   serving?: Timer;
-  /** His INVITE is here again, or nobody waits for it any more. */
+  /** Called when the INVITE has been redelivered or the leg is removed. */
   onBack?: () => void;
   outgoing?: OutgoingLeg;
   dialog?: SrfDialog;
-  /** Event of what is told about the last REFER in it. */
+  /** The Event header for NOTIFYs about the leg's last REFER. */
   referral?: string;
-  /** One re-INVITE at a time (RFC 3261 14.1): another call may be offering media to the same party still. */
+  /** Serialises re-INVITEs (RFC 3261 14.1), because another call may still be offering media to the same party. */
   negotiation?: Promise<unknown>;
 }
 
 const TAG = 'calls';
-const READABLE = 'application/sdp';
-const PROBE_MS = 4000;
-/** How our engine says that it was the certificate (docs/sip-engine.md). */
+const SDP_CONTENT_TYPE = 'application/sdp';
+const PROBE_TIMEOUT_MS = 4000;
+/** The reason phrase with which our engine reports an untrusted certificate (docs/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
-/** Longer than a phone has for an answer (64 T1, RFC 3261 17.1.1.2). */
-const ANSWER_MS_MAX = 40_000;
-/** 64 T1: then the engine gives the dialog up (RFC 3261 13.3.1.4). */
-const ACK_MS_MAX = 32_000;
-/** The engine gives an INVITE that nobody has answered to whoever connects at once. */
-const AGAIN_MS_MAX = 3000;
-/** Call control looks each 50 ms where the addresses are, and lets go of the calls of one that has left (address-ownership.ts). */
-const LEFT_MS_MAX = 1000;
-/** Live state that hangs, or is started anew, is back by then. */
-const CLAIMED_MS_MAX = 10_000;
-const CLAIM_EVERY_MS = 500;
-/** A quarter of the engine's patience (firmware-config/render/sip-fallback.ts). */
-const SERVING_EVERY_MS = 500;
-/** Registrations that no binding of ours bounds: what a phone may ask for in one request. */
+/** Longer than the transaction timeout (64 T1, RFC 3261 17.1.1.2). */
+const RESPONSE_TIMEOUT_MS = 40_000;
+/** 64 T1, after which the engine abandons the dialog (RFC 3261 13.3.1.4). */
+const ACK_TIMEOUT_MS = 32_000;
+/** How long to wait for unanswered INVITEs. The engine redelivers them as soon as an application connects. */
+const REDELIVERY_TIMEOUT_MS = 3000;
+/**
+ * Long enough for call control, which polls the addresses every 50 ms, to hand off the calls of one that has moved
+ * (own-generation.ts).
+ */
+const HANDOFF_GRACE_MS = 1000;
+/** Live state that hangs or restarts is back within this time. */
+const RECLAIM_TIMEOUT_MS = 10_000;
+const RECLAIM_RETRY_MS = 500;
+/** A quarter of the engine's fallback timeout (firmware-config/render/sip-fallback.ts). */
+const SERVING_INTERVAL_MS = 500;
+/** Maximum number of contacts in one REGISTER, which the limit on bindings does not cover. */
 const CONTACTS_MAX = 10;
-const SUBSCRIPTIONS_AT_ONCE = 20;
+const SUBSCRIPTION_BATCH_SIZE = 20;
 
 function header(message: SrfMessage, name: string): string | undefined {
   return message.has(name) ? message.get(name) : undefined;
 }
 
-/** @param hostPort an IPv6 address is in brackets */
+/** Returns the host of `host:port`; an IPv6 address is given in brackets. */
 function hostOf(hostPort: string): string {
   return hostPort.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
 }
 
-/** A party that answers so, or not at all, is not in the call any more (RFC 3261 12.2.1.2). */
+/** Whether the status means that the remote party no longer has the dialog (RFC 3261 12.2.1.2). */
 function isGone(status: number): boolean {
   return status === 481 || status === 408;
 }
 
-/** The engine has died and found nothing of the call in live state, or the call has just ended (drachtio-srf 5.0.29). */
+/**
+ * Whether the engine does not know the dialog: it crashed and found no record in live state, or the call has just ended
+ * (drachtio-srf 5.0.29).
+ */
 function isUnknownToEngine(error: unknown): boolean {
   return error instanceof Error && (error as { readonly code?: unknown }).code === 'ENODIALOG';
 }
 
-/** The engine's own BYE, after a session that nobody has refreshed (RFC 4028 10, RFC 3326): he has not hung up. */
-function isGivenUp(bye: SrfRequest | undefined): boolean {
+/** Whether this is the engine's own BYE for an expired session (RFC 4028 10, RFC 3326) rather than a hang-up. */
+function isSessionExpiry(bye: SrfRequest | undefined): boolean {
   return /cause=408\b/.test((bye && header(bye, 'Reason')) ?? '');
 }
 
@@ -152,8 +159,8 @@ function sourceOf(request: SrfRequest): Source {
   return { address, port: Number(port), protocol };
 }
 
-/** The promise of drachtio-srf is kept with the first response, which may be a 100 (5.0.29). */
-function finalAnswerTo(dialog: SrfDialog, options: object): Promise<SrfResponse> {
+/** Waits for the final response. drachtio-srf's promise resolves on the first response, which may be a 100 (5.0.29). */
+function finalResponseTo(dialog: SrfDialog, options: object): Promise<SrfResponse> {
   return new Promise((resolve, reject) => {
     dialog.request(options, (error, response) => {
       if (response === undefined) reject(error ?? new Error('no response'));
@@ -167,36 +174,38 @@ export class DrachtioSignalling implements SignallingPort {
   readonly #srf: SrfApi = newSrf(TAG);
   readonly #legs = new Map<string, Leg>();
   readonly #subscriptions: Subscriptions;
-  /** Of callers who were refused while the engine was away, by the Call-ID of the INVITE that comes once more. */
+  /**
+   * Rejections issued while the engine was unavailable, keyed by the Call-ID of the INVITE that will be redelivered.
+   */
   readonly #refusals = new Map<string, Refusal>();
   #callersDue: Timer | undefined;
   #listener: SignallingListener | undefined;
-  /** After the engine was restarted: until it knows again whose the calls are. */
+  /** Resolves once our dialogs have been reclaimed after an engine restart. */
   #claimed: Promise<void> | undefined;
 
-  /** Subscriptions that are being adopted. */
-  #lamps: Promise<void> = Promise.resolve();
+  /** Serialises the adoption of subscriptions. */
+  #subscriptionAdoption: Promise<void> = Promise.resolve();
 
   constructor(options: DrachtioSignallingOptions) {
     this.#options = options;
     this.#subscriptions = new Subscriptions(this.#srf, options.clock, options.log);
   }
 
-  /** Connects, and again whenever the engine has been away. */
+  /** Connects to the engine and reconnects whenever the connection is lost. */
   start(listener: SignallingListener): void {
     this.#listener = listener;
     const { host, port, secret, log } = this.#options;
     this.#srf.on('connect', (error: unknown) => {
       if (error !== null && error !== undefined) log.error({ err: error }, 'the SIP engine refuses us');
       else {
-        this.#claimed = this.#claimAgain();
+        this.#claimed = this.#reclaimDialogs();
         this.#awaitCallers();
         for (const { outgoing } of this.#legs.values()) outgoing?.ringAgain();
       }
       listener.onEngine(error === null || error === undefined);
     });
     this.#srf.on('close', () => {
-      // Who is still there is known when it is back.
+      // Which callers are still there is known only after the engine returns.
       this.#callersDue?.cancel();
       listener.onEngine(false);
     });
@@ -220,7 +229,7 @@ export class DrachtioSignalling implements SignallingPort {
     );
     this.#srf.options(
       this.#guarded((_request, response) => {
-        response.send(200, undefined, { headers: { ...ABILITIES, Accept: READABLE } });
+        response.send(200, undefined, { headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE } });
       }),
     );
     this.#srf.connect({ host, port, secret });
@@ -230,12 +239,12 @@ export class DrachtioSignalling implements SignallingPort {
     try {
       this.#srf.disconnect();
     } catch (error) {
-      // drachtio-srf insists on a connection; out of a signal it would keep the others from stopping in order.
+      // drachtio-srf throws if it is not connected, which in a signal handler would prevent an orderly shutdown.
       this.#options.log.debug({ err: error }, 'there is no SIP engine to take leave of');
     }
   }
 
-  /** Legs that exist now, for the health of the process. */
+  /** The current number of legs, for health reporting. */
   get legs(): number {
     return this.#legs.size;
   }
@@ -250,7 +259,7 @@ export class DrachtioSignalling implements SignallingPort {
       const headers = { 'Content-Type': 'application/sdp' };
       response.send(early.status, undefined, { headers, body: early.sdp });
     }
-    // Each provisional response ends the engine's wait.
+    // Each provisional response cancels the engine's fallback timer, so arm it again.
     if (leg.serving !== undefined) this.keepServing(legId);
   }
 
@@ -258,12 +267,12 @@ export class DrachtioSignalling implements SignallingPort {
     const leg = this.#legs.get(legId);
     if (leg?.incoming === undefined) return;
     leg.serving?.cancel();
-    const next = this.#options.clock.schedule(SERVING_EVERY_MS, () => {
+    const next = this.#options.clock.schedule(SERVING_INTERVAL_MS, () => {
       this.keepServing(legId);
     });
     leg.serving = next;
-    // His number has no other way, or he has his answer.
-    sayServing(this.#srf, leg.incoming.request).catch(() => {
+    // This fails if the dialled number has no fallback or the call has been answered.
+    reportServing(this.#srf, leg.incoming.request).catch(() => {
       next.cancel();
     });
   }
@@ -275,20 +284,20 @@ export class DrachtioSignalling implements SignallingPort {
     try {
       const answered = this.#srf.createUAS(incoming.request, incoming.response, {
         localSdp: sdp,
-        headers: ABILITIES,
+        headers: CAPABILITY_HEADERS,
       });
       const dialog = await whileConnected(this.#srf, answered);
       delete leg.incoming;
-      // Ended while the 200 was on its way out.
+      // The leg was ended while the 200 OK was being sent.
       if (this.#legs.get(legId) !== leg) {
         this.#destroy(dialog);
         return false;
       }
-      this.#keep(leg, dialog);
+      this.#registerDialog(leg, dialog);
       return this.#legs.get(legId) === leg;
     } catch (error) {
       if (!isConnected(this.#srf, incoming.request)) {
-        await this.#untilBack(leg, incoming);
+        await this.#untilRedelivered(leg, incoming);
         return this.answer(legId, sdp);
       }
       this.#options.log.info({ leg: legId, err: error }, 'the caller has gone before the answer');
@@ -306,7 +315,7 @@ export class DrachtioSignalling implements SignallingPort {
       return await answer;
     } catch (error) {
       if (!isConnected(this.#srf, incoming.request)) {
-        await this.#untilBack(leg, incoming);
+        await this.#untilRedelivered(leg, incoming);
         return this.answerWithOffer(legId, offer);
       }
       this.#options.log.info({ leg: legId, err: error }, 'the caller has gone before our offer');
@@ -314,28 +323,36 @@ export class DrachtioSignalling implements SignallingPort {
     }
   }
 
-  /** @returns when the 200 is out: what he answers in his ACK; undefined: nothing */
+  /**
+   * Sends our offer in the 200 OK.
+   * @returns Once it is sent, a promise of the SDP answer in the ACK; undefined if there is none.
+   */
   #offer(
     leg: Leg,
     { request, response }: Incoming,
     offer: string,
   ): Promise<{ readonly answer: Promise<string | undefined> }> {
     return new Promise((resolve, reject) => {
-      // By callback: the ACK may be read in the same turn as the engine's word that the 200 is out.
-      this.#srf.createUAS(request, response, { localSdp: offer, headers: ABILITIES }, (error, dialog) => {
-        if (dialog === undefined) {
-          reject(error ?? new Error('the engine has made no dialog'));
-          return;
-        }
-        delete leg.incoming;
-        if (this.#legs.get(leg.legId) !== leg) {
-          this.#destroy(dialog);
-          resolve({ answer: Promise.resolve(undefined) });
-          return;
-        }
-        resolve({ answer: this.#answerInAck(dialog) });
-        this.#keep(leg, dialog);
-      });
+      // Use the callback form, because the ACK may be read in the same turn as the engine's confirmation of the 200 OK.
+      this.#srf.createUAS(
+        request,
+        response,
+        { localSdp: offer, headers: CAPABILITY_HEADERS },
+        (error, dialog) => {
+          if (dialog === undefined) {
+            reject(error ?? new Error('the engine has made no dialog'));
+            return;
+          }
+          delete leg.incoming;
+          if (this.#legs.get(leg.legId) !== leg) {
+            this.#destroy(dialog);
+            resolve({ answer: Promise.resolve(undefined) });
+            return;
+          }
+          resolve({ answer: this.#answerInAck(dialog) });
+          this.#registerDialog(leg, dialog);
+        },
+      );
     });
   }
 
@@ -345,7 +362,7 @@ export class DrachtioSignalling implements SignallingPort {
         timer.cancel();
         resolve(sdp);
       };
-      const timer = this.#options.clock.schedule(ACK_MS_MAX, () => {
+      const timer = this.#options.clock.schedule(ACK_TIMEOUT_MS, () => {
         settle(undefined);
       });
       dialog.once('ack', ({ body }: { readonly body?: string }) => {
@@ -363,7 +380,7 @@ export class DrachtioSignalling implements SignallingPort {
     this.#remove(legId);
     const headers = {
       ...(retryAfterSeconds === undefined ? {} : { 'Retry-After': String(retryAfterSeconds) }),
-      ...(status === 415 ? { Accept: READABLE } : {}),
+      ...(status === 415 ? { Accept: SDP_CONTENT_TYPE } : {}),
     };
     this.#refuse(leg.incoming, { status, headers });
   }
@@ -386,26 +403,27 @@ export class DrachtioSignalling implements SignallingPort {
       outgoing,
       {
         onRinging: (early) => {
-          if (isOurs()) this.#tell({ kind: 'ringing', legId, ...(early === undefined ? {} : { early }) });
+          if (isOurs())
+            this.#emitLegEvent({ kind: 'ringing', legId, ...(early === undefined ? {} : { early }) });
         },
-        onUnheard: () => {
-          if (isOurs()) this.#tell({ kind: 'unheard', legId });
+        onNoResponse: () => {
+          if (isOurs()) this.#emitLegEvent({ kind: 'unheard', legId });
         },
-        onAnswered: (dialog, said) => {
+        onAnswered: (dialog, earlySdp) => {
           delete leg.outgoing;
           if (!isOurs()) {
             this.#destroy(dialog);
             return;
           }
-          this.#keep(leg, dialog);
-          // Some have said it before, and nothing new in the answer.
+          this.#registerDialog(leg, dialog);
+          // Some parties send their SDP only in a provisional response.
           const sdp = sdpIn(dialog.remote.sdp);
-          if (isOurs()) this.#tell({ kind: 'answered', legId, sdp: sdp === '' ? said : sdp });
+          if (isOurs()) this.#emitLegEvent({ kind: 'answered', legId, sdp: sdp === '' ? earlySdp : sdp });
         },
         onFailed: (status, forwardTo) => {
           if (!isOurs()) return;
           this.#legs.delete(legId);
-          this.#tell({ kind: 'failed', legId, status, forwardTo });
+          this.#emitLegEvent({ kind: 'failed', legId, status, forwardTo });
         },
       },
       this.#options.clock,
@@ -424,9 +442,9 @@ export class DrachtioSignalling implements SignallingPort {
     const leg = [...this.#legs.values()].find(({ dialog }) => {
       if (dialog === undefined) return false;
       const { callId, localTag, remoteTag } = dialog.sip;
-      // Written from where the phone stands: to-tag is the tag of its peer, which is us (RFC 3891 3).
+      // The tags are from the phone's point of view: to-tag is its peer's tag, which is ours (RFC 3891 3).
       const tags = [toTag, fromTag];
-      // Some versions of baresip write the Call-ID alone.
+      // Some versions of baresip send only the Call-ID.
       const isNamed = `${toTag}${fromTag}` === '' || (tags.includes(localTag) && tags.includes(remoteTag));
       return callId === sipCallId && isNamed;
     });
@@ -438,7 +456,7 @@ export class DrachtioSignalling implements SignallingPort {
     return contact === undefined ? undefined : hostOfUri(contact);
   }
 
-  toldTo(legId: string): string | undefined {
+  lastSentSdp(legId: string): string | undefined {
     return this.#legs.get(legId)?.dialog?.local.sdp;
   }
 
@@ -454,7 +472,7 @@ export class DrachtioSignalling implements SignallingPort {
     if (known !== undefined) return;
     const leg: Leg = { legId };
     this.#legs.set(legId, leg);
-    this.#keep(leg, dialog);
+    this.#registerDialog(leg, dialog);
   }
 
   giveLeg(legId: string): void {
@@ -472,12 +490,15 @@ export class DrachtioSignalling implements SignallingPort {
     if (leg.incoming !== undefined) this.#refuse(leg.incoming, { status: 480, headers: {} });
     leg.outgoing?.cancel(isTaken);
     if (leg.dialog === undefined) return;
-    this.#identify(legId, leg.dialog);
+    this.#setCredentials(legId, leg.dialog);
     this.#destroy(leg.dialog);
   }
 
-  /** A carrier may ask who we are in any request (RFC 3261 22), also in a call that it has begun, or that another process had. */
-  #identify(legId: string, dialog: SrfDialog): void {
+  /**
+   * Sets the dialog's credentials. A carrier may challenge any request (RFC 3261 22), even in an inbound or adopted
+   * call.
+   */
+  #setCredentials(legId: string, dialog: SrfDialog): void {
     const credentials = this.#listener?.credentialsFor(legId);
     if (credentials !== undefined) dialog.auth = answerOnce(credentials);
   }
@@ -494,7 +515,7 @@ export class DrachtioSignalling implements SignallingPort {
     if (dialog?.connected !== true) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
     const sdp = newSdp ?? dialog.local.sdp;
     const headers = { Contact: dialog.local.contact };
-    // Not its modify(): after a refused re-INVITE that never sends another one (5.0.29).
+    // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
     const { status, body = '' } = await this.#requestWithin(legId, dialog, {
       method: 'INVITE',
       body: sdp,
@@ -505,10 +526,10 @@ export class DrachtioSignalling implements SignallingPort {
     return sdpIn(body);
   }
 
-  ask(legId: string): void {
+  probeDialog(legId: string): void {
     const dialog = this.#legs.get(legId)?.dialog;
     if (dialog?.connected !== true) return;
-    // Without an offer: phones may answer one with another key, which nobody else would know.
+    // Send no offer, because a phone may answer one with a new SRTP key that the other party would not know.
     const headers = { Contact: dialog.local.contact };
     this.#requestWithin(legId, dialog, { method: 'UPDATE', headers }).catch((error: unknown) => {
       this.#options.log.debug({ err: error, leg: legId }, 'nobody says whether the call is there');
@@ -516,12 +537,12 @@ export class DrachtioSignalling implements SignallingPort {
   }
 
   async #requestWithin(legId: string, dialog: SrfDialog, options: object): Promise<SrfResponse> {
-    this.#identify(legId, dialog);
-    const asked = finalAnswerTo(dialog, options).catch(async (error: unknown) => {
+    this.#setCredentials(legId, dialog);
+    const asked = finalResponseTo(dialog, options).catch(async (error: unknown) => {
       if (isUnknownToEngine(error)) await this.#endUnknown(legId, dialog);
       throw error;
     });
-    const response = await this.#answerTo(legId, asked);
+    const response = await this.#awaitResponse(legId, asked);
     if (isGone(response.status)) {
       this.#destroy(dialog);
       this.#ended(legId, 'the other side does not know the call', true);
@@ -529,27 +550,30 @@ export class DrachtioSignalling implements SignallingPort {
     return response;
   }
 
-  /** An engine that has just started knows its calls when its live state answers. */
-  async #claimAgain(): Promise<void> {
+  /** Retries, because a newly started engine knows its dialogs only once its live state responds. */
+  async #reclaimDialogs(): Promise<void> {
     const { clock } = this.#options;
-    const untilMs = clock.monotonicMs() + CLAIMED_MS_MAX;
-    let unknown = await claimAgain(this.#srf, this.#dialogs());
+    const untilMs = clock.monotonicMs() + RECLAIM_TIMEOUT_MS;
+    let unknown = await reclaimDialogs(this.#srf, this.#dialogs());
     while (unknown.length > 0 && clock.monotonicMs() < untilMs) {
-      await clock.sleep(CLAIM_EVERY_MS);
+      await clock.sleep(RECLAIM_RETRY_MS);
       const ours = new Set(this.#dialogs());
-      unknown = await claimAgain(
+      unknown = await reclaimDialogs(
         this.#srf,
         unknown.filter((dialog) => ours.has(dialog)),
       );
     }
   }
 
-  /** @throws SIGNALLING_GONE */
+  /**
+   * Ends a leg whose dialog the engine has lost.
+   * @throws SIGNALLING_GONE always.
+   */
   async #endUnknown(legId: string, dialog: SrfDialog): Promise<never> {
-    // Its address may have gone to the partner, and the dialog with it.
-    await Promise.all([this.#options.clock.sleep(LEFT_MS_MAX), this.#claimed]);
+    // Wait first, because the dialog may have moved to the partner with its address.
+    await Promise.all([this.#options.clock.sleep(HANDOFF_GRACE_MS), this.#claimed]);
     const isOurs = (): boolean => this.#legs.get(legId)?.dialog === dialog;
-    const isLost = isOurs() && (await claimAgain(this.#srf, [dialog])).length > 0;
+    const isLost = isOurs() && (await reclaimDialogs(this.#srf, [dialog])).length > 0;
     if (isLost && isOurs()) {
       this.#srf.removeDialog(dialog);
       this.#ended(legId, 'the SIP engine has lost the call', true);
@@ -581,14 +605,15 @@ export class DrachtioSignalling implements SignallingPort {
 
   probe(uri: string): Promise<ProbeAnswer> {
     return new Promise((resolve) => {
-      const timer = this.#options.clock.schedule(PROBE_MS, () => {
+      const timer = this.#options.clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, isUntrusted: false });
       });
       const end = (status: number, reason = ''): void => {
         timer.cancel();
         resolve({ status, isUntrusted: reason === UNTRUSTED });
       };
-      // Not its promise: an answer that comes in one piece with the echo is told before whoever awaits that can listen.
+      // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
+      // attached.
       this.#request(uri, { method: 'OPTIONS', headers: {} }, (error, request) => {
         if (error !== null || request === undefined) end(503);
         else
@@ -599,7 +624,10 @@ export class DrachtioSignalling implements SignallingPort {
     });
   }
 
-  /** Without a connection to the engine drachtio-srf throws, and whoever asks again and again would end the process. */
+  /**
+   * drachtio-srf throws synchronously without a connection to the engine, which would crash the process from a periodic
+   * request.
+   */
   #request(uri: string, options: object, callback: Parameters<SrfApi['request']>[2]): void {
     try {
       this.#srf.request(uri, options, callback);
@@ -625,10 +653,10 @@ export class DrachtioSignalling implements SignallingPort {
       ...(credentials === undefined ? {} : { auth: answerOnce(credentials) }),
     };
     return new Promise((resolve) => {
-      const timer = this.#options.clock.schedule(PROBE_MS, () => {
+      const timer = this.#options.clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, expiresSeconds: 0 });
       });
-      // Called once more for the request that answers a challenge.
+      // The callback is called again for the request that answers a challenge.
       this.#request(registrar, options, (error, request) => {
         if (error !== null || request === undefined) {
           timer.cancel();
@@ -654,36 +682,38 @@ export class DrachtioSignalling implements SignallingPort {
     homes?: ReadonlySet<string>,
   ): Promise<ReadonlySet<string>> {
     const adopted = new Set<string>();
-    // The engine takes an empty list for all of them.
+    // The engine treats an empty list as all addresses.
     if (homes?.size === 0) return adopted;
     const isOurs = (dialogId: string): boolean => this.#hasDialog(dialogId);
     const wanted = { homes: [...(homes ?? [])], kind: 'INVITE' } as const;
     await adoptDialogs(this.#srf, TAG, wanted, isOurs, (found) => {
       const { dialog, state, isComing, payload } = found;
       if (isComing) {
-        // A BYE would cut off the caller before anybody has spoken to him.
+        // Do not send a BYE, which would disconnect a caller who has not been answered yet.
         this.#srf.removeDialog(dialog);
         return;
       }
       const legId = payload === '' ? (findCaller(dialog.sip.callId) ?? '') : payload;
-      // A seat that still rings, or whose answer nobody has noted: it is rung again.
+      // End a seat's leg that is still ringing or whose answer was never recorded; the seat is rung again.
       if (legId === '' || state === 'early' || this.#legs.has(legId)) this.#destroy(dialog);
       else {
         const leg: Leg = { legId };
         this.#legs.set(legId, leg);
-        if (payload === '') this.#keep(leg, dialog);
+        if (payload === '') this.#registerDialog(leg, dialog);
         else this.#watch(leg, dialog);
         adopted.add(legId);
       }
     });
-    // One after the other: whoever waits for a party asks again and again.
-    this.#lamps = this.#lamps.then(() => this.#adoptSubscriptions(wanted.homes));
+    // Serialise this, because the method is called repeatedly while a leg is missing.
+    this.#subscriptionAdoption = this.#subscriptionAdoption.then(() =>
+      this.#adoptSubscriptions(wanted.homes),
+    );
     return adopted;
   }
 
-  /** There may be thousands, for the lamps of all phones: no call waits for them. Never rejects. */
+  /** Adopts subscriptions in the background, because BLF can produce thousands. Never rejects. */
   async #adoptSubscriptions(homes: readonly string[]): Promise<void> {
-    const wanted = { homes, kind: 'SUBSCRIBE', portion: SUBSCRIPTIONS_AT_ONCE } as const;
+    const wanted = { homes, kind: 'SUBSCRIBE', portion: SUBSCRIPTION_BATCH_SIZE } as const;
     const isOurs = (dialogId: string): boolean => this.#subscriptions.has(dialogId);
     try {
       await adoptDialogs(this.#srf, TAG, wanted, isOurs, ({ dialog, payload }) => {
@@ -694,13 +724,16 @@ export class DrachtioSignalling implements SignallingPort {
     }
   }
 
-  /** Dialogs that no leg here has, and no process that could still ask for them. @returns how many there were */
-  async endStrangers(): Promise<number> {
+  /**
+   * Ends dialogs that belong to no local leg and that no other process could still adopt.
+   * @returns How many there were.
+   */
+  async endOrphanedDialogs(): Promise<number> {
     const isKnown = (dialogId: string, legId: string): boolean =>
       this.#legs.has(legId) || this.#hasDialog(dialogId);
-    const strangers = await takeStrangers(this.#srf, TAG, isKnown);
-    for (const dialog of strangers) this.#destroy(dialog);
-    return strangers.length;
+    const orphans = await adoptOrphanedDialogs(this.#srf, TAG, isKnown);
+    for (const dialog of orphans) this.#destroy(dialog);
+    return orphans.length;
   }
 
   #dialogs(): readonly SrfDialog[] {
@@ -713,13 +746,15 @@ export class DrachtioSignalling implements SignallingPort {
     return [...this.#legs.values()].some(({ dialog }) => dialog?.id === dialogId);
   }
 
-  /** A phone that has said 100 and then nothing may take for ever, and so does an engine that died. */
-  async #answerTo(legId: string, asked: Promise<SrfResponse>): Promise<SrfResponse> {
+  /**
+   * Awaits a response with a timeout. It would never arrive from a phone that sends only 100 or from a crashed engine.
+   */
+  async #awaitResponse(legId: string, asked: Promise<SrfResponse>): Promise<SrfResponse> {
     const { clock } = this.#options;
     const refused = (status: number, cause?: unknown): Error =>
       signallingErrors.SIGNALLING_REFUSED({ leg: legId, status }, cause);
     const isOver = new AbortController();
-    const late = clock.sleep(ANSWER_MS_MAX, isOver.signal).then(() => {
+    const late = clock.sleep(RESPONSE_TIMEOUT_MS, isOver.signal).then(() => {
       throw refused(504);
     });
     try {
@@ -732,22 +767,25 @@ export class DrachtioSignalling implements SignallingPort {
     }
   }
 
-  /** An engine that was restarted gives us the INVITEs again that nobody has answered. Who does not come has hung up meanwhile. */
+  /** Ends the callers whose unanswered INVITE a restarted engine does not redeliver; they hung up in the meantime. */
   #awaitCallers(): void {
     this.#callersDue?.cancel();
-    this.#callersDue = this.#options.clock.schedule(AGAIN_MS_MAX, () => {
+    this.#callersDue = this.#options.clock.schedule(REDELIVERY_TIMEOUT_MS, () => {
       this.#refusals.clear();
       for (const leg of this.#legs.values()) if (this.#isCutOff(leg)) this.#ended(leg.legId, 'cancelled');
     });
   }
 
-  /** He waits for an answer, and the engine that had his INVITE has died. */
+  /** Whether the caller is unanswered and the engine that received the INVITE has crashed. */
   #isCutOff({ incoming }: Leg): boolean {
     return incoming !== undefined && !isConnected(this.#srf, incoming.request);
   }
 
-  /** @returns whether he is known: the same call goes on, or is over for him now */
-  #isBack(request: SrfRequest, response: SrfResponse): boolean {
+  /**
+   * Handles a redelivered INVITE by resuming its leg or sending its pending rejection.
+   * @returns false if the INVITE is new.
+   */
+  #handleRedelivery(request: SrfRequest, response: SrfResponse): boolean {
     const sipCallId = request.get('Call-ID');
     const refusal = this.#refusals.get(sipCallId);
     if (refusal !== undefined) {
@@ -759,28 +797,30 @@ export class DrachtioSignalling implements SignallingPort {
       (one) => this.#isCutOff(one) && one.incoming?.request.get('Call-ID') === sipCallId,
     );
     if (leg === undefined) return false;
-    this.#await(leg, request, response);
+    this.#trackIncoming(leg, request, response);
     if (leg.isRungBack === true) this.ringBack(leg.legId);
     leg.onBack?.();
     return true;
   }
 
-  /** The engine died before it had the answer: the caller gets it when his INVITE is here again. */
-  #untilBack(leg: Leg, before: Incoming): Promise<void> {
+  /** Waits for redelivery of the INVITE after the engine crashed before sending our answer. */
+  #untilRedelivered(leg: Leg, before: Incoming): Promise<void> {
     if (leg.incoming !== before || this.#legs.get(leg.legId) !== leg) return Promise.resolve();
     return new Promise((resolve) => {
       leg.onBack = resolve;
     });
   }
 
-  /** While the engine is away it is kept for him: his INVITE would come again as that of a new call. */
+  /**
+   * While the engine is unavailable the rejection is saved; otherwise the redelivered INVITE would start a new call.
+   */
   #refuse({ request, response }: Incoming, refusal: Refusal): void {
     if (isConnected(this.#srf, request))
       response.send(refusal.status, undefined, { headers: refusal.headers });
     else this.#refusals.set(request.get('Call-ID'), refusal);
   }
 
-  /** Nothing is done for it any more. */
+  /** Removes a leg and releases anything that is waiting for it. */
   #remove(legId: string): Leg | undefined {
     const leg = this.#legs.get(legId);
     this.#legs.delete(legId);
@@ -788,25 +828,25 @@ export class DrachtioSignalling implements SignallingPort {
     return leg;
   }
 
-  #await(leg: Leg, request: SrfRequest, response: SrfResponse): void {
+  #trackIncoming(leg: Leg, request: SrfRequest, response: SrfResponse): void {
     leg.incoming = { request, response };
     request.on('cancel', (cancel: SrfMessage) => {
       if (leg.incoming === undefined) return;
       delete leg.incoming;
-      // By our own engine, which withdraws what nobody here could take.
+      // Our own engine cancels an INVITE that it has rerouted to the fallback.
       const isElsewhere = header(cancel, 'Reason')?.includes('Sent elsewhere') === true;
       this.#ended(leg.legId, isElsewhere ? 'sent elsewhere' : 'cancelled');
     });
   }
 
   #onInvite(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
-    if (this.#isBack(request, response)) return;
+    if (this.#handleRedelivery(request, response)) return;
     const sipCallId = request.get('Call-ID');
     const callId = listener.callIdFor(sipCallId, header(request, 'X-Relayed-For') !== undefined);
     const legId = `${callId}-0`;
     const leg: Leg = { legId };
     this.#legs.set(legId, leg);
-    this.#await(leg, request, response);
+    this.#trackIncoming(leg, request, response);
     const replaces = header(request, 'Replaces');
     listener.onIncoming({
       callId,
@@ -853,8 +893,8 @@ export class DrachtioSignalling implements SignallingPort {
     response.send(answer.status, undefined, { headers: registerHeaders(answer) });
   }
 
-  /** From now on whoever comes after this process can go on with the leg. */
-  #keep(leg: Leg, dialog: SrfDialog): void {
+  /** Stores the leg ID with the dialog so that the next process can adopt it. */
+  #registerDialog(leg: Leg, dialog: SrfDialog): void {
     this.#watch(leg, dialog);
     storePayload(this.#srf, dialog.id, leg.legId).catch((error: unknown) => {
       this.#options.log.debug({ err: error, leg: leg.legId }, 'the engine keeps nothing with the dialog');
@@ -865,7 +905,7 @@ export class DrachtioSignalling implements SignallingPort {
     const { legId } = leg;
     leg.dialog = dialog;
     dialog.on('destroy', (request: SrfRequest | undefined, reason?: string) => {
-      this.#ended(legId, reason ?? 'hung up', isGivenUp(request));
+      this.#ended(legId, reason ?? 'hung up', isSessionExpiry(request));
     });
     const onOffer = this.#guarded((request, response) => {
       this.#onOffer(leg, dialog, request, response);
@@ -875,7 +915,7 @@ export class DrachtioSignalling implements SignallingPort {
     dialog.on(
       'refer',
       this.#guarded((request, response) => {
-        // From the second one on a phone knows by its number which of them is meant (RFC 3515 2.4.6).
+        // From the second REFER on, the `id` parameter tells the phone which one is meant (RFC 3515 2.4.6).
         const id = Number.parseInt(request.get('CSeq'), 10);
         leg.referral = leg.referral === undefined ? 'refer' : `refer;id=${String(id)}`;
         const status = this.#listener?.onReferral(legId, this.#referralOf(request)) ?? 503;
@@ -886,15 +926,18 @@ export class DrachtioSignalling implements SignallingPort {
       'info',
       this.#guarded((request, response) => {
         response.send(200, undefined, {});
-        const key = keyOfInfo(request.body);
-        if (key !== undefined) this.#tell({ kind: 'key', legId, key });
+        const key = dtmfDigitOfInfo(request.body);
+        if (key !== undefined) this.#emitLegEvent({ kind: 'key', legId, key });
       }, legId),
     );
-    // A BYE that came in one piece with what made the dialog was told before anybody could listen.
+    // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
     if (!dialog.connected) this.#ended(legId, 'hung up at once');
   }
 
-  /** A re-INVITE without an offer gets ours: to talk, whoever has held before. His answer comes in the ACK (RFC 3261 14.2). */
+  /**
+   * Handles a re-INVITE or UPDATE. A re-INVITE without SDP gets our sendrecv offer, even after a hold, and its answer
+   * arrives in the ACK (RFC 3261 14.2).
+   */
   #onOffer(leg: Leg, dialog: SrfDialog, request: SrfRequest, response: SrfResponse): void {
     const { legId } = leg;
     const { body, method } = request;
@@ -906,13 +949,13 @@ export class DrachtioSignalling implements SignallingPort {
       });
     };
     if (body === undefined || body === '') {
-      // An UPDATE without a body refreshes the session timer, nothing else.
+      // An UPDATE without a body only refreshes the session timer.
       if (method === 'UPDATE') response.send(200, undefined, { headers });
       else {
         const offer = this.#listener?.onOfferAsked(dialog.local.sdp) ?? dialog.local.sdp;
         const sequence = Number.parseInt(request.get('CSeq'), 10);
         const onAck = (ack: SrfRequest): void => {
-          // That of the INVITE before may have come in one piece with this one.
+          // Skip the ACK of the previous INVITE, which may have been read together with this one.
           if (Number.parseInt(ack.get('CSeq'), 10) < sequence) return;
           dialog.off('ack', onAck);
           this.#onAnswer(leg, dialog, offer, sdpIn(ack.body ?? ''));
@@ -941,7 +984,7 @@ export class DrachtioSignalling implements SignallingPort {
     );
   }
 
-  /** It says no more than an offer of his would; what we answer to that he has had from us before. */
+  /** Applies the answer in an ACK as if it were an offer. The party already has the SDP that we would respond with. */
   #onAnswer({ legId }: Leg, dialog: SrfDialog, offer: string, sdp: string): void {
     if (sdp === '') return;
     this.#listener?.onRenegotiation(legId, sdp, offer).then(
@@ -959,8 +1002,8 @@ export class DrachtioSignalling implements SignallingPort {
     return { number: userOf(referTo), replaced: replacedBy(referTo) };
   }
 
-  /** What is told out of a timer or a promise of drachtio-srf must not come back as an exception. */
-  #tell(event: LegEvent): void {
+  /** Delivers a leg event. An exception must not propagate into a drachtio-srf timer or promise. */
+  #emitLegEvent(event: LegEvent): void {
     try {
       this.#listener?.onLeg(event);
     } catch (error) {
@@ -970,12 +1013,12 @@ export class DrachtioSignalling implements SignallingPort {
 
   #ended(legId: string, cause: string, isLost = false): void {
     if (this.#remove(legId) === undefined) return;
-    this.#tell({ kind: 'ended', legId, cause, isLost });
+    this.#emitLegEvent({ kind: 'ended', legId, cause, isLost });
   }
 
   #destroy(dialog: SrfDialog): void {
     dialog.destroy().catch((error: unknown) => {
-      // The other side has hung up at the same moment.
+      // The remote party hung up at the same moment.
       this.#options.log.debug({ err: error }, 'BYE was not needed');
     });
   }
@@ -992,7 +1035,7 @@ export class DrachtioSignalling implements SignallingPort {
         if (!response.finalResponseSent) response.send(500, undefined, {});
         if (legId === undefined) return;
         this.end(legId);
-        this.#tell({ kind: 'ended', legId, cause: 'internal error' });
+        this.#emitLegEvent({ kind: 'ended', legId, cause: 'internal error' });
       }
     };
   }

@@ -1,4 +1,4 @@
-/** Operating errors of call control's way to SIP. */
+/** Operating errors of call control's SIP signalling. */
 import { defineErrors } from '../../../cluster/base/errors.js';
 
 export const signallingErrors = defineErrors({

@@ -1,4 +1,7 @@
-/** An INVITE of ours that may become a dialog: to several devices at once, to the contacts of each one after another. */
+/**
+ * An outgoing INVITE that may become a dialog. It forks to several devices in parallel and tries each device's contacts
+ * in turn.
+ */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { OutgoingCall, EarlyMedia } from '../ports/signalling-port.js';
 import { EngineGone, whileConnected } from './adopted-dialog.js';
@@ -7,17 +10,26 @@ import { asUser, displayName, sdpIn, userOf } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 export interface OutgoingLegEvents {
-  /** @param early what it says before it answers, once */
+  /**
+   * A device is ringing.
+   * @param early Its early media; reported once per distinct SDP.
+   */
   onRinging(early?: EarlyMedia): void;
-  /** No device has said a word: every 2 s until one does. */
-  onUnheard(): void;
-  /** @param said of media before the answer */
-  onAnswered(dialog: SrfDialog, said: string): void;
-  /** @param forwardTo number to which a phone sends its callers */
+  /** No device has sent any response. Repeated every 2 s until one does. */
+  onNoResponse(): void;
+  /**
+   * A device has answered.
+   * @param earlySdp The SDP of its early media, if any.
+   */
+  onAnswered(dialog: SrfDialog, earlySdp: string): void;
+  /**
+   * All devices have failed.
+   * @param forwardTo The number to which a phone redirected the call.
+   */
   onFailed(status: number, forwardTo?: string): void;
 }
 
-/** Of failures of several devices the one that says most: busy before silence, anything before unreachable. */
+/** Ranks the failures of several devices by how informative they are: busy above timeout, and unreachable last. */
 const WEIGHTS: Readonly<Record<number, number>> = { 486: 5, 600: 5, 603: 4, 488: 3, 480: 2, 408: 1, 503: 0 };
 
 function weightOf(status: number): number {
@@ -25,26 +37,31 @@ function weightOf(status: number): number {
 }
 
 /**
- * Whoever is there says 100 within 200 ms (RFC 3261 17.2.1). By then three copies of the INVITE have gone; without somebody
- * else to try, silence is waited for until it ends by itself, after 32 s.
+ * Timeout for a first response. A reachable peer sends 100 within 200 ms (RFC 3261 17.2.1), and the INVITE has been
+ * sent three times by then. If there is no alternative to try, the transaction runs to its own timeout of 32 s.
  */
-const FIRST_WORD_MS = 3000;
-/** As many copies have gone by then. It is told only: the INVITE goes on. */
-const UNHEARD_MS = 2000;
-/** The next machine says 100 although the line behind it is dead. Calls to mobile phones ring after 8 s at most. */
-const PROGRESS_MS = 12_000;
-/** An engine that was restarted gives up after 5 s what its process before had sent. */
+const FIRST_RESPONSE_TIMEOUT_MS = 3000;
+/**
+ * The INVITE has been sent three times by then as well. The lack of a response is only reported; the INVITE continues.
+ */
+const NO_RESPONSE_INTERVAL_MS = 2000;
+/**
+ * Timeout for ringing, because the next hop may send 100 although the line behind it is down. Calls to mobile phones
+ * ring within 8 s.
+ */
+const PROGRESS_TIMEOUT_MS = 12_000;
+/** A restarted engine cancels the INVITEs of its previous process after 5 s. */
 const OLD_INVITE_MS = 6000;
-const BUSY_AGAIN_MS = 500;
+const BUSY_RETRY_MS = 500;
 
-/** Some phones offer no attended transfer to whoever does not say that he knows it. */
-export const ABILITIES = {
+/** Some phones offer attended transfer only if the peer advertises support for it. */
+export const CAPABILITY_HEADERS = {
   Allow: 'INVITE, ACK, CANCEL, BYE, OPTIONS, INFO, UPDATE, REFER, NOTIFY',
   Supported: 'replaces',
 } as const;
 const ELSEWHERE = 'SIP;cause=200;text="Call completed elsewhere"';
 
-/** The next contact of the same device is tried only when this one was not reached at all. */
+/** A device's next contact is tried only if this one was not reached at all. */
 function isUnreached(status: number): boolean {
   return status === 408 || status === 503 || status === 430;
 }
@@ -54,7 +71,7 @@ function statusOf(error: unknown): number {
   return typeof status === 'number' && status >= 300 && status < 700 ? status : 503;
 }
 
-/** A phone whose owner has set it to forward (RFC 3261 21.3.3). */
+/** Returns the target number of a phone that is set to forward calls (RFC 3261 21.3.3). */
 function forwardOf(error: unknown): string | undefined {
   const { res } = error as { readonly res?: SrfResponse };
   const isForward = [301, 302].includes(statusOf(error)) && res?.has('Contact') === true;
@@ -68,17 +85,17 @@ export class OutgoingLeg {
   readonly #pending = new Set<SrfRequest>();
   readonly #clock: Clock;
   readonly #timer: Timer;
-  #silence: Timer;
+  #noResponseTimer: Timer;
   #devicesLeft: number;
   #worst = 503;
   #forwardTo: string | undefined;
-  /** Contacts. */
+  /** The contacts that have rung. */
   readonly #rung = new Set<string>();
-  /** Of media, before the answer. */
-  #said = '';
+  /** The SDP received as early media. */
+  #earlySdp = '';
   #isOver = false;
-  /** The SIP engine died while it rang. */
-  #isCut = false;
+  /** Whether the SIP engine crashed while this leg was ringing. */
+  #isEngineLost = false;
   #oldInviteUntilMs: number;
 
   constructor(srf: SrfApi, call: OutgoingCall, events: OutgoingLegEvents, clock: Clock) {
@@ -91,7 +108,7 @@ export class OutgoingLeg {
     this.#timer = clock.schedule(call.ringMs, () => {
       this.#fail(this.#rung.size > 0 ? 480 : 408);
     });
-    this.#silence = this.#awaitWord();
+    this.#noResponseTimer = this.#watchForResponse();
   }
 
   start(): void {
@@ -100,31 +117,34 @@ export class OutgoingLeg {
   }
 
   /**
-   * The SIP engine is there again, and knows nothing of whom it rang: they ring once more. Nobody has said no, and whoever
-   * is told so would take the call for over while its caller is still there.
+   * Sends the INVITEs again after an engine restart has lost them. The callee did not reject the call, and reporting a
+   * failure would end it while the caller is still waiting.
    */
   ringAgain(): void {
-    if (this.#isOver || !this.#isCut) return;
-    this.#isCut = false;
+    if (this.#isOver || !this.#isEngineLost) return;
+    this.#isEngineLost = false;
     this.#oldInviteUntilMs = this.#clock.monotonicMs() + OLD_INVITE_MS;
     this.#devicesLeft = this.#call.devices.length;
     this.start();
   }
 
-  /** CANCEL to whatever rings; nothing is said any more. @param isTaken somebody has answered elsewhere */
+  /**
+   * Cancels all pending INVITEs; no further events are emitted.
+   * @param isTaken Whether the call was answered elsewhere.
+   */
   cancel(isTaken = false): void {
     this.#isOver = true;
     this.#timer.cancel();
-    this.#silence.cancel();
+    this.#noResponseTimer.cancel();
     for (const request of this.#pending) cancelRequest(request, isTaken);
     this.#pending.clear();
   }
 
-  #awaitWord(): Timer {
-    return this.#clock.schedule(UNHEARD_MS, () => {
-      this.#silence = this.#awaitWord();
-      // Without the engine nobody could be heard.
-      if (!this.#isCut) this.#events.onUnheard();
+  #watchForResponse(): Timer {
+    return this.#clock.schedule(NO_RESPONSE_INTERVAL_MS, () => {
+      this.#noResponseTimer = this.#watchForResponse();
+      // Without the engine no response could arrive anyway.
+      if (!this.#isEngineLost) this.#events.onNoResponse();
     });
   }
 
@@ -134,15 +154,15 @@ export class OutgoingLeg {
       if (this.#isOver) return;
       const hasNext = index < contacts.length - 1 || this.#call.hasBackup === true;
       try {
-        this.#answered(await this.#inviteFree(uri, hasNext));
+        this.#answered(await this.#inviteWithBusyRetry(uri, hasNext));
         return;
       } catch (error) {
         if (error instanceof EngineGone) {
-          this.#isCut = true;
+          this.#isEngineLost = true;
           return;
         }
         this.#forwardTo ??= forwardOf(error);
-        // Silence after it has rung is a person's, not the way's.
+        // A timeout after ringing means that the callee did not answer, not that the contact is unreachable.
         status = statusOf(error) === 408 && this.#rung.has(uri) ? 480 : statusOf(error);
         if (!isUnreached(status)) break;
       }
@@ -150,24 +170,27 @@ export class OutgoingLeg {
     this.#deviceFailed(status);
   }
 
-  /** A phone that still rings by the INVITE of an engine or a process before is busy with nobody else. */
-  async #inviteFree(uri: string, hasNext: boolean): Promise<SrfDialog> {
+  /** Retries on 486 while the phone may only be busy with an INVITE from a previous engine or process. */
+  async #inviteWithBusyRetry(uri: string, hasNext: boolean): Promise<SrfDialog> {
     for (;;) {
       try {
         return await this.#invite(uri, hasNext);
       } catch (error) {
         const isOldRing = statusOf(error) === 486 && this.#clock.monotonicMs() < this.#oldInviteUntilMs;
-        if (isOldRing) await this.#clock.sleep(BUSY_AGAIN_MS);
+        if (isOldRing) await this.#clock.sleep(BUSY_RETRY_MS);
         if (!isOldRing || this.#isOver) throw error;
       }
     }
   }
 
-  /** @throws whatever has `status`; 408 when nobody is there and somebody else is to be tried */
+  /**
+   * Sends one INVITE.
+   * @throws An error with a `status`; 408 if there is no response and an alternative can be tried.
+   */
   async #invite(uri: string, hasNext: boolean): Promise<SrfDialog> {
     const { sdp, from, headers, credentials, localAddress } = this.#call;
     let sent: SrfRequest | undefined;
-    let isHeard = false;
+    let hasResponded = false;
     let isGivenUp = false;
     const options = {
       localSdp: sdp,
@@ -175,7 +198,7 @@ export class OutgoingLeg {
       ...(from.name === undefined ? {} : { callingName: displayName(from.name) }),
       ...(credentials === undefined ? {} : { auth: answerOnce(credentials) }),
       headers: {
-        ...ABILITIES,
+        ...CAPABILITY_HEADERS,
         ...headers,
         ...(localAddress === undefined ? {} : { 'X-Send-From': localAddress }),
       },
@@ -189,8 +212,8 @@ export class OutgoingLeg {
         else this.#pending.add(request);
       },
       cbProvisional: ({ status, body = '' }: SrfResponse): void => {
-        isHeard = true;
-        this.#silence.cancel();
+        hasResponded = true;
+        this.#noResponseTimer.cancel();
         if (this.#isOver || isGivenUp || status <= 100) return;
         this.#rung.add(uri);
         const sdp = sdpIn(body);
@@ -198,11 +221,11 @@ export class OutgoingLeg {
           this.#events.onRinging();
           return;
         }
-        if (sdp !== this.#said) this.#events.onRinging({ status, sdp });
-        this.#said = sdp;
+        if (sdp !== this.#earlySdp) this.#events.onRinging({ status, sdp });
+        this.#earlySdp = sdp;
       },
     };
-    // An engine that dies says nothing of those that rang: the call would wait for them.
+    // A crashed engine never reports the outcome, so the call would wait indefinitely.
     const answered = whileConnected(this.#srf, this.#srf.createUAC(uri, options, progress));
     let timer: Timer | undefined;
     const silence = new Promise<never>((_resolve, reject) => {
@@ -210,14 +233,14 @@ export class OutgoingLeg {
       const giveUp = (): void => {
         isGivenUp = true;
         if (sent !== undefined) cancelRequest(sent);
-        // It may answer all the same, and nobody wants it any more.
+        // Hang up if the callee still answers.
         answered.then(dismiss, ignore);
         reject(Object.assign(new Error('nobody is there'), { status: 408 }));
       };
-      timer = this.#clock.schedule(FIRST_WORD_MS, () => {
-        if (!isHeard) giveUp();
+      timer = this.#clock.schedule(FIRST_RESPONSE_TIMEOUT_MS, () => {
+        if (!hasResponded) giveUp();
         else if (this.#call.hasBackup === true)
-          timer = this.#clock.schedule(PROGRESS_MS - FIRST_WORD_MS, () => {
+          timer = this.#clock.schedule(PROGRESS_TIMEOUT_MS - FIRST_RESPONSE_TIMEOUT_MS, () => {
             if (!this.#rung.has(uri)) giveUp();
           });
       });
@@ -231,20 +254,20 @@ export class OutgoingLeg {
   }
 
   #answered(dialog: SrfDialog): void {
-    // It crossed our CANCEL, or another device was quicker.
+    // The answer crossed our CANCEL, or another device answered first.
     if (this.#isOver) {
       dismiss(dialog);
       return;
     }
     this.cancel(true);
-    this.#events.onAnswered(dialog, this.#said);
+    this.#events.onAnswered(dialog, this.#earlySdp);
   }
 
   #deviceFailed(status: number): void {
     if (this.#isOver) return;
     if (weightOf(status) > weightOf(this.#worst)) this.#worst = status;
     this.#devicesLeft -= 1;
-    // Who declines does so for the seat; the other devices stop ringing (RFC 3261 16.7 for 6xx).
+    // A decline applies to the whole seat, so the other devices stop ringing (RFC 3261 16.7 for 6xx).
     if (this.#devicesLeft === 0 || status >= 600) this.#fail(this.#worst);
   }
 
@@ -259,15 +282,18 @@ function dismiss(dialog: SrfDialog): void {
   dialog.destroy({ headers: { Reason: 'SIP;cause=200;text="Call completed elsewhere"' } }).catch(ignore);
 }
 
-/** @param isTaken a phone that hears so does not show a missed call (RFC 3326) */
+/**
+ * Sends a CANCEL.
+ * @param isTaken Adds a Reason header so that the phone shows no missed call (RFC 3326).
+ */
 function cancelRequest(request: SrfRequest, isTaken = false): void {
   try {
     request.cancel(isTaken ? { headers: { Reason: ELSEWHERE } } : {}, ignore);
   } catch {
-    // drachtio-srf insists on a connection, and the engine that knew of the INVITE has died with it.
+    // drachtio-srf throws without a connection, and the INVITE was lost with the engine anyway.
   }
 }
 
 function ignore(): void {
-  // What is to be ended has ended already.
+  // The request or dialog has already ended.
 }

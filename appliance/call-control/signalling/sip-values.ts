@@ -1,14 +1,14 @@
-/** What call control needs of a request, read from its headers. Pure; nothing a peer writes makes it throw. */
+/** Parses the header values that call control needs. Pure; no input from a peer makes it throw. */
 import type { RegisterContact, ReplacedDialog } from '../ports/signalling-port.js';
 
-/** Longer user parts are no numbers; the rest of a header is nobody's business. */
+/** Values are truncated to this length; no real number is longer. */
 const VALUE_CHARACTERS_MAX = 256;
 
 function clip(text: string): string {
   return text.slice(0, VALUE_CHARACTERS_MAX);
 }
 
-/** User part of a SIP or tel URI, also of a name-addr; empty when there is none. */
+/** Returns the user part of a SIP or tel URI or a name-addr; empty if there is none. */
 export function userOf(uri: string): string {
   const start = uri.search(/\b(sips?|tel):/i);
   if (start < 0) return '';
@@ -16,21 +16,21 @@ export function userOf(uri: string): string {
   if (/^tel:/i.test(uri.slice(start))) return clip(/^[^;>?\s]*/.exec(rest)?.[0] ?? '');
   const end = rest.indexOf('@');
   if (end < 0 || /[<>\s]/.test(rest.slice(0, end))) return '';
-  // user;params and user:password are of the user part (RFC 3261 19.1.1).
+  // Strip parameters and a password, which are also part of the userinfo (RFC 3261 19.1.1).
   return clip(decode(rest.slice(0, end).split(/[;:]/, 1)[0] ?? ''));
 }
 
-/** Host of a SIP URI, also of a name-addr; empty when there is none. */
+/** Returns the host of a SIP URI or a name-addr; empty if there is none. */
 export function hostOfUri(uri: string): string {
   return /\bsips?:(?:[^@>]*@)?(?:\[([^\]]+)\]|([^:;>?\s]+))/i.exec(uri)?.slice(1).find(Boolean) ?? '';
 }
 
-/** Values of Privacy by which a number is withheld (RFC 3323 4.2, RFC 3325 9.3); others are about other things. */
+/** The Privacy values that withhold the number (RFC 3323 4.2, RFC 3325 9.3). */
 const WITHHOLDING = ['id', 'user', 'header'];
 
 /**
- * Who calls, and whether he wants nobody to see it.
- * @param asserted P-Asserted-Identity, which a carrier sends of private callers as well where it trusts us
+ * Returns the caller's number and whether privacy was requested.
+ * @param asserted P-Asserted-Identity, which a carrier that trusts us sends for private callers too.
  */
 export function callerOf(
   from: string,
@@ -49,7 +49,10 @@ export function callerOf(
   };
 }
 
-/** Where whoever has sent a request listens (RFC 3261 18.2.2). @param via its topmost value first */
+/**
+ * Returns the port on which the sender of a request listens (RFC 3261 18.2.2).
+ * @param via The Via header, topmost value first.
+ */
 export function listeningPortOf(via: string): number {
   const [, protocol, port] =
     /^\s*SIP\s*\/\s*2\.0\s*\/\s*(\w+)\s+(?:\[[^\]]*\]|[^\s:;,[]+)\s*(?::\s*(\d{1,5}))?/i.exec(
@@ -58,7 +61,7 @@ export function listeningPortOf(via: string): number {
   return port === undefined ? (/^tls$/i.test(protocol ?? '') ? 5061 : 5060) : Number(port);
 }
 
-/** Nothing that could end a line or a name: what is read here is written into headers and logs again. */
+/** Percent-decodes and removes control characters, because the value is written to headers and logs. */
 function decode(text: string): string {
   try {
     return decodeURIComponent(text).replaceAll(/\p{Cc}/gu, '');
@@ -67,13 +70,13 @@ function decode(text: string): string {
   }
 }
 
-/** A number or a name as the user part of a URI (RFC 3261 25.1). */
+/** Escapes a number or name for the user part of a URI (RFC 3261 25.1). */
 export function asUser(text: string): string {
-  // Half of a pair of surrogates, such as one that was cut off, cannot be encoded.
+  // A lone surrogate, e.g. from truncation, cannot be encoded.
   return encodeURIComponent(text.replaceAll(/\p{Cs}/gu, '')).replaceAll('%2B', '+');
 }
 
-/** What is said of media in a body that may have other parts: ISUP, where the caller is (RFC 5621). */
+/** Extracts the SDP from a body that may have other parts, such as ISUP or caller location (RFC 5621). */
 export function sdpIn(body: string): string {
   if (body === '' || body.startsWith('v=')) return body;
   const lines = body.slice(Math.max(0, body.search(/^v=0\r?$/m))).split(/\r?\n/);
@@ -85,15 +88,15 @@ export function sdpIn(body: string): string {
 }
 
 /**
- * Whether a body says nothing of media and has to be understood all the same (RFC 3261 8.2.3).
- * @param disposition Content-Disposition; parts have their own
+ * Whether a body has no SDP and is not marked as optional (RFC 3261 8.2.3).
+ * @param disposition The Content-Disposition header; body parts carry their own.
  */
 export function isUnreadable(body: string, disposition = ''): boolean {
   const isOptional = /;\s*handling\s*=\s*"?optional\b/i.test(`${disposition}\r\n${body}`);
   return body.trim() !== '' && sdpIn(body) === '' && !isOptional;
 }
 
-/** Who was let in: the engine has checked the response to its challenge before anybody sees the request. */
+/** Returns the authenticated user. The engine has verified the digest before delivering the request. */
 export function authenticatedUser(authorization: string | undefined): string | undefined {
   const match = /\busername="((?:[^"\\]|\\.){1,64})"/i.exec((authorization ?? '').slice(0, 4096));
   return match?.[1]?.replaceAll(/\\(.)/g, '$1');
@@ -122,7 +125,7 @@ function readContact(contact: ParsedContact): RegisterContact | undefined {
   };
 }
 
-/** @param parsed what drachtio-srf made of the Contact header @returns undefined when it cannot be read */
+/** Converts the Contact header as parsed by drachtio-srf; returns undefined if it is malformed. */
 export function readContacts(parsed: unknown): readonly RegisterContact[] | undefined {
   const list: unknown[] = Array.isArray(parsed) ? parsed : [];
   const contacts = list.map((one) =>
@@ -131,14 +134,17 @@ export function readContacts(parsed: unknown): readonly RegisterContact[] | unde
   return contacts.includes(undefined) ? undefined : (contacts as RegisterContact[]);
 }
 
-/** @param referTo value of Refer-To: `<sip:8002@host?Replaces=call%3Bto-tag%3D1%3Bfrom-tag%3D2>` @returns undefined for none */
+/**
+ * Returns the dialog that a Refer-To header replaces, if any.
+ * @param referTo For example `<sip:8002@host?Replaces=call%3Bto-tag%3D1%3Bfrom-tag%3D2>`.
+ */
 export function replacedBy(referTo: string): ReplacedDialog | undefined {
   const query = /\?([^>]*)/.exec(referTo.slice(0, 4096))?.[1] ?? '';
   const header = query.split('&').find((one) => /^replaces=/i.test(one));
   return header === undefined ? undefined : replacedIn(decode(header.slice('replaces='.length)));
 }
 
-/** @param replaces value of the header: `call;to-tag=1;from-tag=2` */
+/** Parses a Replaces value such as `call;to-tag=1;from-tag=2`. */
 export function replacedIn(replaces: string): ReplacedDialog {
   const [sipCallId = '', ...params] = replaces.split(';').map((one) => one.trim());
   const tag = (name: string): string =>
@@ -146,26 +152,26 @@ export function replacedIn(replaces: string): ReplacedDialog {
   return { sipCallId, toTag: tag('to-tag'), fromTag: tag('from-tag') };
 }
 
-/** By their numbers as events (RFC 4733 3.2); 16 is a flash of the hook. */
-const KEYS = '0123456789*#ABCD';
+/** DTMF digits indexed by event code (RFC 4733 3.2); 16 is hook flash. */
+const DTMF_DIGITS = '0123456789*#ABCD';
 
-/** Of an INFO with application/dtmf-relay or application/dtmf. */
-export function keyOfInfo(body: string | undefined): string | undefined {
+/** Returns the DTMF digit in an INFO body of type application/dtmf-relay or application/dtmf. */
+export function dtmfDigitOfInfo(body: string | undefined): string | undefined {
   const text = (body ?? '').slice(0, 200);
   const signal = (/^\s*signal\s*=\s*(\S{1,2})\s*$/im.exec(text) ?? /^\s*(\S{1,2})\s*$/.exec(text))?.[1];
   if (signal === undefined) return undefined;
-  const key = /^\d+$/.test(signal) ? KEYS[Number(signal)] : signal.toUpperCase();
-  return key !== undefined && KEYS.includes(key) ? key : undefined;
+  const key = /^\d+$/.test(signal) ? DTMF_DIGITS[Number(signal)] : signal.toUpperCase();
+  return key !== undefined && DTMF_DIGITS.includes(key) ? key : undefined;
 }
 
-/** For a display: no quotes, no control characters. */
+/** Sanitises a display name by removing quotes and control characters. */
 export function displayName(name: string): string {
   return name.replaceAll(/["\\\p{Cc}]/gu, '').slice(0, 64);
 }
 
 /**
- * For how long a carrier has registered us: what it says of our Contact, else its Expires, else what we asked for (RFC 3261
- * 10.2.4).
+ * Returns the expiry that a carrier granted: the parameter on our Contact, else the Expires header, else the requested
+ * value (RFC 3261 10.2.4).
  */
 export function grantedSeconds(
   response: { has(name: string): boolean; get(name: string): string },
@@ -174,20 +180,23 @@ export function grantedSeconds(
 ): number {
   const contacts = response.has('Contact') ? response.get('Contact') : '';
   const ours = contacts.split(',').find((one) => one.includes(contact));
-  const said = /;\s*expires\s*=\s*"?(\d{1,10})/i.exec(ours ?? '')?.[1];
+  const contactExpires = /;\s*expires\s*=\s*"?(\d{1,10})/i.exec(ours ?? '')?.[1];
   const general = response.has('Expires') ? response.get('Expires').trim() : '';
-  const granted = said ?? (/^\d{1,10}$/.test(general) ? general : undefined);
+  const granted = contactExpires ?? (/^\d{1,10}$/.test(general) ? general : undefined);
   return granted === undefined ? asked : Number(granted);
 }
 
 const DAY_MS = 86_400_000;
 
-/** @param time UTC, `14:03:59.123456` @returns ms since then; 0 for what is no time or still to come */
+/**
+ * Returns the milliseconds elapsed since a time of day; 0 if it is malformed or in the future.
+ * @param time UTC, e.g. `14:03:59.123456`.
+ */
 export function sinceTimeOfDay(time: string, nowWallMs: number): number {
   const [, hours, minutes, seconds] = /^(\d\d):(\d\d):(\d\d(?:\.\d+)?)$/.exec(time) ?? [];
   if (seconds === undefined) return 0;
   const thenMs = (Number(hours) * 60 + Number(minutes)) * 60_000 + Number(seconds) * 1000;
   const passedMs = (((nowWallMs - thenMs) % DAY_MS) + DAY_MS) % DAY_MS;
-  // Two clocks may differ by a moment, and the clock may have been put back.
+  // The time can be slightly in the future if the two clocks differ or the clock was set back.
   return passedMs > DAY_MS / 2 ? 0 : passedMs;
 }

@@ -1,6 +1,6 @@
 /**
- * What is used of drachtio-srf 5.0.29. Its own type declarations leave out half of what it documents (body, auth,
- * cbRequest's error, cancel's options), so that its objects are described here by what they do.
+ * Types for the parts of drachtio-srf 5.0.29 that we use. Its own declarations omit much of what it documents (body,
+ * auth, cbRequest's error, cancel's options), so its objects are described here by their actual behaviour.
  */
 import type { EventEmitter } from 'node:events';
 import Srf from 'drachtio-srf';
@@ -12,7 +12,7 @@ export interface SrfMessage {
   readonly status: number;
   get(name: string): string;
   has(name: string): boolean;
-  /** @throws for a header that it cannot read */
+  /** @throws If the header cannot be parsed. */
   getParsedHeader(name: string): unknown;
 }
 
@@ -20,15 +20,15 @@ export interface SrfRequest extends SrfMessage, EventEmitter {
   readonly method: string;
   readonly uri: string;
   readonly protocol: string;
-  /** `10.77.0.11:5060` */
+  /** The local address and port, e.g. `10.77.0.11:5060`. */
   readonly receivedOn: string | undefined;
-  /** When the engine had it, UTC: `14:03:59.123456`. */
+  /** When the engine received the request, in UTC, e.g. `14:03:59.123456`. */
   readonly stackTime: string;
   readonly source_address: string;
   readonly source_port: number | string;
-  /** To the engine. */
+  /** The connection to the engine. */
   readonly socket: unknown;
-  /** Its name there. */
+  /** The engine's transaction ID. */
   readonly stackTxnId: string;
   cancel(options: { headers?: Headers }, callback: (error: unknown) => void): void;
 }
@@ -46,18 +46,18 @@ export interface SrfResponse extends SrfMessage, EventEmitter {
 
 export interface SrfDialog extends EventEmitter {
   readonly id: string;
-  /** The request that made it and its response, over whose connection it sends. */
+  /** The request and response that created the dialog; it sends over their connection. */
   readonly req: { socket: unknown } | undefined;
   readonly res: { socket: unknown } | undefined;
   readonly sip: { readonly callId: string; readonly localTag: string; readonly remoteTag: string };
   readonly local: { sdp: string; contact: string };
   readonly remote: { readonly sdp: string };
   readonly connected: boolean;
-  /** Answers whoever asks who we are, as the option of createUAC does. */
+  /** Answers digest challenges, like the `auth` option of `createUAC`. */
   auth: unknown;
   destroy(options?: { headers?: Headers }): Promise<unknown>;
   request(options: object): Promise<SrfResponse>;
-  /** @param callback for each response, also for a 100 */
+  /** @param callback Called for each response, including 100. */
   request(options: object, callback: (error: Error | null, response: SrfResponse | undefined) => void): void;
 }
 
@@ -80,7 +80,7 @@ export interface SrfApi extends EventEmitter {
     callback: (error: Error | null, dialog: SrfDialog | undefined) => void,
   ): void;
   createUAC(uri: string, options: object, progress: Progress): Promise<SrfDialog>;
-  /** @param callback for each request that is sent, also for the one that answers a challenge */
+  /** @param callback Called for each request sent, including the one that answers a challenge. */
   request(
     uri: string,
     options: object,
@@ -92,7 +92,10 @@ export interface SrfApi extends EventEmitter {
   subscribe(handler: RequestHandler): void;
 }
 
-/** @param tag calls of an application that died go to the next one with the same tag */
+/**
+ * Creates a drachtio-srf instance.
+ * @param tag The calls of a crashed application pass to the next one with the same tag.
+ */
 export function newSrf(tag: string): SrfApi {
   return new Srf([tag]) as unknown as SrfApi;
 }

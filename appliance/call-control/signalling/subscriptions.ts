@@ -1,7 +1,7 @@
 /**
- * Subscriptions of phones (RFC 6665): each a dialog, in which they are told until they let it end. What was asked for stands in the
- * engine with the dialog, so that the process after this one, or the partner, goes on telling: a phone that hears nothing
- * believes that nothing has changed.
+ * Phone subscriptions (RFC 6665). Each is a dialog that receives NOTIFYs until it expires. Its parameters are stored
+ * with the dialog in the engine so that the next process or the partner can continue notifying; a phone that gets no
+ * NOTIFY assumes that nothing has changed.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -10,37 +10,37 @@ import { storePayload } from './adopted-dialog.js';
 import { authenticatedUser, hostOfUri, userOf } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
-interface Asked {
+interface SubscriptionRequest {
   /** User part of the Request-URI. */
   readonly target: string;
-  /** As NOTIFYs name it: `dialog`, or `dialog;id=7`. */
+  /** The Event header for NOTIFYs, e.g. `dialog` or `dialog;id=7`. */
   readonly event: string;
 }
 
-interface Subscription extends Asked {
+interface Subscription extends SubscriptionRequest {
   readonly dialog: SrfDialog;
   readonly listener: SignallingListener;
   untilMs: number;
   timer: Timer;
-  /** NOTIFYs go one after the other: a phone that gets two at once may keep the older one. */
+  /** Serialises NOTIFYs, because a phone that gets two at once may keep the older one. */
   telling: Promise<unknown>;
 }
 
 const SECONDS = { least: 60, most: 3600, default: 600 } as const;
-/** Of a node: more are refused, so that they cannot take the memory of the calls. */
+/** Limit per node. Further subscriptions are rejected so that they cannot exhaust the memory needed for calls. */
 const SUBSCRIPTIONS_MAX = 5000;
 const EVENTS = 'dialog, message-summary';
-/** After a death there are thousands of lamps, and calls that come first. */
-const RESUMED_AFTER_MS = 500;
-const RESUMED_EVERY_MS = 1;
+/** Delays and paces NOTIFYs after a takeover, when there are thousands of subscriptions and calls come first. */
+const RESUME_DELAY_MS = 500;
+const RESUME_INTERVAL_MS = 1;
 
 export class Subscriptions {
   readonly #srf: SrfApi;
   readonly #clock: Clock;
   readonly #log: Log;
-  /** By id of the dialog. */
+  /** Active subscriptions, keyed by dialog ID. */
   readonly #open = new Map<string, Subscription>();
-  /** When the last one that goes on is told. */
+  /** When the most recently resumed subscription is scheduled to be notified. */
   #resumedMs = -Infinity;
 
   constructor(srf: SrfApi, clock: Clock, log: Log) {
@@ -71,7 +71,7 @@ export class Subscriptions {
     response.send(status, undefined, status === 489 ? { headers: { 'Allow-Events': EVENTS } } : {});
   }
 
-  /** Never rejects; a phone that has forgotten the subscription ends it so. */
+  /** Sends a NOTIFY. Never rejects. If the phone no longer knows the subscription, it is ended. */
   notify(subscriptionId: string, notice: Notice): void {
     const known = this.#open.get(subscriptionId);
     if (known === undefined) return;
@@ -84,7 +84,7 @@ export class Subscriptions {
   async #accept(
     request: SrfRequest,
     response: SrfResponse,
-    asked: Asked,
+    asked: SubscriptionRequest,
     listener: SignallingListener,
   ): Promise<void> {
     const seconds = secondsOf(request);
@@ -101,8 +101,8 @@ export class Subscriptions {
   }
 
   /**
-   * Goes on with one of a process that is gone.
-   * @param payload as `#store` has written it; whose is not known ends when the phone asks for it again
+   * Resumes a subscription from a process that is gone.
+   * @param payload As written by `#store`. Without a valid payload the subscription ends at the phone's next refresh.
    */
   resume(dialog: SrfDialog, payload: string, listener: SignallingListener | undefined): void {
     const [event, target, untilWallMs] = payload.split(' ');
@@ -112,13 +112,13 @@ export class Subscriptions {
     }
     const nowMs = this.#clock.monotonicMs();
     this.#add(dialog, { event, target }, Math.max(0, Number(untilWallMs) - this.#clock.wallMs()), listener);
-    this.#resumedMs = Math.max(nowMs + RESUMED_AFTER_MS, this.#resumedMs + RESUMED_EVERY_MS);
+    this.#resumedMs = Math.max(nowMs + RESUME_DELAY_MS, this.#resumedMs + RESUME_INTERVAL_MS);
     this.#clock.schedule(this.#resumedMs - nowMs, () => {
       if (this.#open.has(dialog.id)) listener.onSubscribed(dialog.id, target, nameOf(event), true);
     });
   }
 
-  /** They go on where this address of ours is now. */
+  /** Drops the subscriptions of a local address; they continue on the node that now holds it. */
   forgetAt(localAddress: string): void {
     for (const [id, { dialog }] of this.#open) {
       if (hostOfUri(dialog.local.contact) !== localAddress) continue;
@@ -128,7 +128,12 @@ export class Subscriptions {
     }
   }
 
-  #add(dialog: SrfDialog, { event, target }: Asked, forMs: number, listener: SignallingListener): void {
+  #add(
+    dialog: SrfDialog,
+    { event, target }: SubscriptionRequest,
+    forMs: number,
+    listener: SignallingListener,
+  ): void {
     const { id } = dialog;
     const untilMs = this.#clock.monotonicMs() + forMs;
     const timer = this.#clock.schedule(forMs, () => {
@@ -146,7 +151,7 @@ export class Subscriptions {
     });
   }
 
-  /** For the process after this one. */
+  /** Stores the subscription's parameters for the next process. */
   #store(id: string): void {
     const known = this.#open.get(id);
     if (known === undefined) return;
@@ -171,7 +176,7 @@ export class Subscriptions {
     known.listener.onRefreshed(id);
   }
 
-  /** The last word; the phone subscribes again if it wants to. */
+  /** Sends the terminating NOTIFY; the phone may then subscribe again. */
   #expire(id: string): void {
     const known = this.#open.get(id);
     if (known === undefined) return;
@@ -204,7 +209,7 @@ export class Subscriptions {
     const body = notice === undefined ? {} : { body: notice.body };
     try {
       const { status } = await dialog.request({ method: 'NOTIFY', headers, ...body });
-      if (isForgotten(status) && this.has(id)) {
+      if (isSubscriptionGone(status) && this.has(id)) {
         this.#srf.removeDialog(dialog);
         this.#end(id);
       }
@@ -214,7 +219,10 @@ export class Subscriptions {
   }
 }
 
-/** A phone tells its subscriptions apart by the id that it gives them (RFC 6665 8.2.1); other parameters are not for us. */
+/**
+ * Returns the event with its `id`, by which a phone distinguishes subscriptions (RFC 6665 8.2.1). Other parameters are
+ * dropped.
+ */
 function eventOf(request: SrfRequest): string {
   const value = request.has('Event') ? request.get('Event') : '';
   const id = /;\s*id\s*=\s*([^\s;]{1,64})/i.exec(value)?.[1];
@@ -225,12 +233,12 @@ function nameOf(event: string): string {
   return event.split(';', 1)[0]?.trim().toLowerCase() ?? '';
 }
 
-/** The phone knows nothing of it any more, or is not there (RFC 6665 4.2.2). */
-function isForgotten(status: number): boolean {
+/** Whether the phone no longer has the subscription or is unreachable (RFC 6665 4.2.2). */
+function isSubscriptionGone(status: number): boolean {
   return status === 481 || status === 408;
 }
 
-/** 0 is asked for by who wants to know once (RFC 6665 4.4.3). */
+/** Returns the granted expiry. 0 requests a one-time fetch (RFC 6665 4.4.3). */
 function secondsOf(request: SrfRequest): number {
   const text = request.has('Expires') ? request.get('Expires').trim() : '';
   if (!/^\d{1,10}$/.test(text)) return SECONDS.default;

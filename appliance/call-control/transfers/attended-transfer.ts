@@ -1,28 +1,28 @@
 /**
- * Attended transfers (RFC 5589 7.3): whoever was consulted comes into the call. His dialog may belong to the other service
- * address, here or at the partner, since a phone calls by either. It is taken to the address of the call first, so that
- * all of a call moves together.
+ * Attended transfers (RFC 5589 7.3): the consulted party joins the original call. A phone can call through either
+ * service address, so the consulted dialog may belong to the other address, on this node or on the partner. It is first
+ * moved to the address of the call, so that all legs of a call fail over together.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConsultedLeg, Leg } from '../calls/model/call-types.js';
 import type { ReplacedDialog, SignallingPort } from '../ports/signalling-port.js';
-import type { RunningCall } from '../calls/call-session.js';
-import type { SeatBook } from '../agents/seat-registry.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
 
 /** Notifications to the partner node about a leg that moves between the nodes. */
 export type LegMessage =
-  /** He has come. */
+  /** The sender has taken over the leg. */
   | { readonly kind: 'legTaken'; readonly legId: string }
   /**
-   * A party of a call that has gone to the receiver with its address. His dialog belonged to the other address, by which alone
-   * his phone could be reached.
+   * A leg of a call that has moved to the receiver with its address. The leg's dialog belonged to the other address,
+   * the only one through which its phone was reachable.
    */
-  | { readonly kind: 'strayLeg'; readonly legId: string; readonly home: string; readonly record: object };
+  | { readonly kind: 'detachedLeg'; readonly legId: string; readonly home: string; readonly record: object };
 
-/** A party of one node for a call of the other. */
+/** A leg that one node hands over to a call on the other node. */
 export interface GivenLeg extends ConsultedLeg {
-  /** As `takeLeg` needs it. */
+  /** The dialog record in the form that `takeLeg` expects. */
   readonly record: object;
 }
 
@@ -33,110 +33,120 @@ export interface AttendedTransfersOptions {
   >;
   readonly partner: {
     readonly isUp: boolean;
-    askLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined>;
-    tell(message: LegMessage): void;
+    requestLeg(replaced: ReplacedDialog): Promise<GivenLeg | undefined>;
+    send(message: LegMessage): void;
   };
-  readonly seats: Pick<SeatBook, 'callBegan' | 'callEnded'>;
-  readonly findCall: (legId: string) => RunningCall | undefined;
-  readonly ownLeg: (legId: string, call: RunningCall) => void;
+  readonly seats: Pick<SeatRegistry, 'callBegan' | 'callEnded'>;
+  readonly findCall: (legId: string) => CallSession | undefined;
+  readonly ownLeg: (legId: string, call: CallSession) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 interface Consultation {
-  readonly call: RunningCall;
+  readonly call: CallSession;
   readonly consulted: ConsultedLeg;
 }
 
-interface Given {
+interface PendingHandover {
   readonly leg: Leg;
   readonly timer: Timer;
 }
 
-interface Stray {
+interface DetachedLeg {
   readonly record: object;
-  /** Address of his call. */
+  /** Home node ID of the service address that the leg's call belongs to. */
   readonly home: string;
   readonly timer: Timer;
 }
 
-/** It is a matter of milliseconds; after this the party would hear silence for ever. */
-const TAKEN_MS_MAX = 2000;
-/** His call is here within two seconds, if it comes at all (adopt-calls.ts). */
-const STRAY_MS_MAX = 5000;
+/**
+ * A handover takes milliseconds. After this timeout the leg is hung up, because the party would otherwise hear silence
+ * indefinitely.
+ */
+const HANDOVER_TIMEOUT_MS = 2000;
+/** The call of a detached leg arrives within two seconds if it arrives at all (adopt-calls.ts). */
+const DETACHED_LEG_TIMEOUT_MS = 5000;
 
 export class AttendedTransfers {
   readonly #options: AttendedTransfersOptions;
-  /** By leg id: whoever has left his consultation and is in no other call yet. */
-  readonly #given = new Map<string, Given>();
-  /** By leg id: whoever comes after his call, which may not be here yet. */
-  readonly #strays = new Map<string, Stray>();
+  /** Legs that have left their consultation call and have not joined another call yet, keyed by leg ID. */
+  readonly #pendingHandovers = new Map<string, PendingHandover>();
+  /** Detached legs that follow their call to this node, keyed by leg ID. The call may not have arrived yet. */
+  readonly #detachedLegs = new Map<string, DetachedLeg>();
 
   constructor(options: AttendedTransfersOptions) {
     this.#options = options;
   }
 
-  /** @param byLegId who sent the REFER @returns the status of the answer to it */
-  onReferral(call: RunningCall, byLegId: string, replaced: ReplacedDialog): number {
+  /**
+   * Handles a REFER with Replaces.
+   * @param byLegId The leg that sent the REFER.
+   * @returns The SIP status code for the response.
+   */
+  onReferral(call: CallSession, byLegId: string, replaced: ReplacedDialog): number {
     const { partner } = this.#options;
     const found = this.#findConsultation(replaced);
-    const isThere = found === undefined ? partner.isUp : found.call !== call;
-    if (!isThere || call.state.name !== 'talking') return 481;
+    const canReplace = found === undefined ? partner.isUp : found.call !== call;
+    if (!canReplace || call.state.name !== 'talking') return 481;
     if (found !== undefined && found.call.state.home === call.state.home) {
-      // Taken first: a seat that comes over is in a call all the time.
+      // Join before leaving the consultation, so that the transferred seat is never seen as free.
       this.#join(call, byLegId, found.consulted);
       found.call.apply({ kind: 'legGiven', legId: found.consulted.leg.legId });
-    } else void this.#bring(call, byLegId, replaced, found !== undefined);
+    } else void this.#fetchAndJoin(call, byLegId, replaced, found !== undefined);
     return 202;
   }
 
   /**
-   * The consultation is over, and who was consulted stays on the line for another call, of this node or the partner's.
-   * @returns undefined: nobody is consulted in this dialog
+   * Ends a consultation and keeps the consulted party on the line for another call, on this node or the partner.
+   * @returns The consulted leg, or undefined if the dialog is not part of a consultation.
    */
   async give(replaced: ReplacedDialog): Promise<GivenLeg | undefined> {
     const { signalling, seats, clock, log } = this.#options;
     const asked = this.#findConsultation(replaced);
     if (asked === undefined) return undefined;
     const record = await signalling.readLeg(asked.consulted.leg.legId);
-    // Asked for twice, he has gone with the first; or somebody has hung up.
+    // Check again: a concurrent request may have taken the leg, or a party may have hung up.
     const found = this.#findConsultation(replaced);
     if (found === undefined) return undefined;
     const { call, consulted } = found;
     const { leg } = consulted;
-    // His seat is not free in between.
+    // Keep the seat busy between the two calls.
     if (leg.party.kind === 'seat') seats.callBegan(leg.party.seatId, leg.legId);
     call.apply({ kind: 'legGiven', legId: leg.legId });
-    const timer = clock.schedule(TAKEN_MS_MAX, () => {
+    const timer = clock.schedule(HANDOVER_TIMEOUT_MS, () => {
       log.warn({ leg: leg.legId }, 'nobody has taken whom he asked for');
-      if (this.#settle(leg.legId)) signalling.end(leg.legId);
+      if (this.#finishHandover(leg.legId)) signalling.end(leg.legId);
     });
-    this.#given.set(leg.legId, { leg, timer });
+    this.#pendingHandovers.set(leg.legId, { leg, timer });
     return { ...consulted, record };
   }
 
-  /** His call has gone to the partner with its address, and his dialog belongs to the other one. */
-  async sendAfter(legId: string, home: string): Promise<void> {
+  /**
+   * Sends a detached leg to the partner. Its call has moved there with its service address, but its dialog belongs to
+   * the other address.
+   */
+  async sendDetachedLeg(legId: string, home: string): Promise<void> {
     const { signalling, partner, log } = this.#options;
     try {
       const record = await signalling.readLeg(legId);
       if (partner.isUp) {
-        partner.tell({ kind: 'strayLeg', legId, home, record });
+        partner.send({ kind: 'detachedLeg', legId, home, record });
         signalling.giveLeg(legId);
         return;
       }
     } catch (error) {
       log.warn({ err: error, leg: legId }, 'a party of a call that has moved cannot be read');
     }
-    // Better to hear that it is over than nothing.
+    // Hanging up is better than leaving the party in silence.
     signalling.end(legId);
   }
 
   /**
-   * Kept until his call is taken over: before that the SIP engine would take his dialog for one that was left here when the
-   * address was here last.
+   * Holds a detached leg until its call is taken over. Before that, the SIP engine would mistake the dialog for a
+   * leftover from the last time this node held the address.
    */
-  onStray({
+  onDetachedLeg({
     legId,
     home,
     record,
@@ -146,34 +156,41 @@ export class AttendedTransfers {
     readonly record: object;
   }): void {
     const { signalling, clock, log } = this.#options;
-    const timer = clock.schedule(STRAY_MS_MAX, () => {
+    const timer = clock.schedule(DETACHED_LEG_TIMEOUT_MS, () => {
       log.warn({ leg: legId }, 'nobody misses a party that has come after its call');
-      void this.#takeStray(legId).then(() => {
+      void this.#adoptDetachedLeg(legId).then(() => {
         signalling.end(legId);
       });
     });
-    this.#strays.set(legId, { record, home, timer });
+    this.#detachedLegs.set(legId, { record, home, timer });
   }
 
-  /** @param missed legs of calls that are being taken over @returns those of them that have come since the last time */
-  async takeStrays(missed: readonly string[]): Promise<readonly string[]> {
-    const coming = missed.filter((legId) => this.#strays.has(legId));
-    const isHere = await Promise.all(coming.map((legId) => this.#takeStray(legId)));
+  /**
+   * Adopts the detached legs that calls are waiting for.
+   * @param missed Missing legs of calls that are being taken over.
+   * @returns Those that have arrived since the previous invocation.
+   */
+  async adoptDetachedLegs(missed: readonly string[]): Promise<readonly string[]> {
+    const coming = missed.filter((legId) => this.#detachedLegs.has(legId));
+    const isHere = await Promise.all(coming.map((legId) => this.#adoptDetachedLeg(legId)));
     const taken = coming.filter((_legId, index) => isHere[index]);
-    // Their phones would hang up at the address that they called by.
-    for (const legId of taken) void this.#options.findCall(legId)?.tellPlace(legId);
+    // Send the new Contact; otherwise these phones would send their BYE to the address through which they called.
+    for (const legId of taken) void this.#options.findCall(legId)?.refreshContact(legId);
     return taken;
   }
 
-  /** @returns whether the dialog is here. Never rejects */
-  async #takeStray(legId: string): Promise<boolean> {
+  /**
+   * Adopts the dialog of a detached leg. Never rejects.
+   * @returns Whether the dialog is now on this node.
+   */
+  async #adoptDetachedLeg(legId: string): Promise<boolean> {
     const { signalling, log } = this.#options;
-    const stray = this.#strays.get(legId);
-    if (stray === undefined) return false;
-    this.#strays.delete(legId);
-    stray.timer.cancel();
+    const detached = this.#detachedLegs.get(legId);
+    if (detached === undefined) return false;
+    this.#detachedLegs.delete(legId);
+    detached.timer.cancel();
     try {
-      await signalling.takeLeg(legId, stray.record, stray.home);
+      await signalling.takeLeg(legId, detached.record, detached.home);
       return true;
     } catch (error) {
       log.warn({ err: error, leg: legId }, 'a party of a call that has come here cannot be taken');
@@ -181,15 +198,15 @@ export class AttendedTransfers {
     }
   }
 
-  /** The partner has him. */
+  /** Called when the partner has taken the leg. */
   onTaken(legId: string): void {
-    if (this.#settle(legId)) this.#options.signalling.giveLeg(legId);
+    if (this.#finishHandover(legId)) this.#options.signalling.giveLeg(legId);
   }
 
-  #settle(legId: string): boolean {
-    const given = this.#given.get(legId);
+  #finishHandover(legId: string): boolean {
+    const given = this.#pendingHandovers.get(legId);
     if (given === undefined) return false;
-    this.#given.delete(legId);
+    this.#pendingHandovers.delete(legId);
     given.timer.cancel();
     const { party } = given.leg;
     if (party.kind === 'seat') this.#options.seats.callEnded(party.seatId, legId, false);
@@ -205,10 +222,15 @@ export class AttendedTransfers {
     return leg === undefined ? undefined : { call, consulted: { leg, isEmergency, departmentId } };
   }
 
-  async #bring(call: RunningCall, byLegId: string, replaced: ReplacedDialog, isHere: boolean): Promise<void> {
+  async #fetchAndJoin(
+    call: CallSession,
+    byLegId: string,
+    replaced: ReplacedDialog,
+    isHere: boolean,
+  ): Promise<void> {
     const { signalling, partner, log } = this.#options;
     try {
-      const given = await (isHere ? this.give(replaced) : partner.askLeg(replaced));
+      const given = await (isHere ? this.give(replaced) : partner.requestLeg(replaced));
       if (given === undefined) {
         signalling.notifyReferral(byLegId, 481);
         return;
@@ -217,16 +239,19 @@ export class AttendedTransfers {
       const { legId } = consulted.leg;
       await signalling.takeLeg(legId, record, call.state.home);
       if (!this.#join(call, byLegId, consulted)) signalling.end(legId);
-      if (isHere) this.#settle(legId);
-      else partner.tell({ kind: 'legTaken', legId });
+      if (isHere) this.#finishHandover(legId);
+      else partner.send({ kind: 'legTaken', legId });
     } catch (error) {
       log.error({ err: error, leg: byLegId }, 'whoever was consulted cannot be brought into the call');
       signalling.notifyReferral(byLegId, 503);
     }
   }
 
-  /** @returns false: the call is not what it was when it was asked for */
-  #join(call: RunningCall, byLegId: string, consulted: ConsultedLeg): boolean {
+  /**
+   * Adds the consulted leg to the call.
+   * @returns false if the call has changed since the transfer was requested.
+   */
+  #join(call: CallSession, byLegId: string, consulted: ConsultedLeg): boolean {
     const { legId } = consulted.leg;
     call.apply({ kind: 'legTaken', byLegId, isReferred: true, ...consulted });
     if (call.state.joining?.leg.legId !== legId) return false;

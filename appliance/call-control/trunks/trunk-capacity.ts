@@ -1,51 +1,50 @@
 /**
- * Lines to the carriers: how many calls each trunk has over both nodes, and over which trunks a call goes. Trunks that take
- * emergencies keep some of their lines free for them, as many as each node keeps seats: with every line taken by ordinary
- * calls, an emergency would not even reach the house. Emergencies themselves are never refused for want of a line: the
- * carrier knows better than we do whether it has one.
+ * Tracks each trunk's calls across both nodes and chooses the trunks for a call. Emergency trunks reserve as many lines
+ * as there are reserved seats, because an emergency could not even reach the hospital if ordinary calls used them all.
+ * Emergencies are never rejected for lack of a line; the carrier knows best whether one is free.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import type { CallState } from '../calls/model/call-types.js';
-import type { TrunkWatch } from './trunk-monitor.js';
+import type { TrunkMonitor } from './trunk-monitor.js';
 
-/** Calls by trunk. */
+/** Number of calls, keyed by trunk ID. */
 export type LinesInUse = Readonly<Record<string, number>>;
 
-export interface TrunkLinesOptions {
+export interface TrunkCapacityOptions {
   readonly trunks: readonly TelephonyTrunk[];
   /** Lines of an emergency trunk that ordinary calls leave free. */
   readonly reserve: number;
-  readonly watch: Pick<TrunkWatch, 'inOrder'>;
+  readonly watch: Pick<TrunkMonitor, 'inOrder'>;
   readonly calls: () => readonly CallState[];
-  readonly isPartnerThere: () => boolean;
-  readonly onTell: (lines: LinesInUse) => void;
+  readonly isPartnerUp: () => boolean;
+  readonly onPublish: (lines: LinesInUse) => void;
   readonly clock: Clock;
 }
 
-/** A call more or less for so long does no harm, a message for each call would cost both nodes something. */
-const TELL_EVERY_MS = 1000;
+/** Counts that are this stale do no harm, whereas a message per call would load both nodes. */
+const PUBLISH_INTERVAL_MS = 1000;
 
-export class TrunkLines {
-  readonly #options: TrunkLinesOptions;
+export class TrunkCapacity {
+  readonly #options: TrunkCapacityOptions;
   #partners: LinesInUse = {};
-  /** Since when, by trunk; of the last look. */
+  /** When each full trunk became full, as of the last poll. */
   #full: ReadonlyMap<string, number> = new Map();
   #isStopped = false;
 
-  constructor(options: TrunkLinesOptions) {
+  constructor(options: TrunkCapacityOptions) {
     this.#options = options;
   }
 
   start(): void {
-    void this.#look();
+    void this.#poll();
   }
 
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** Of this node. */
+  /** The lines that this node's calls use. */
   get inUse(): LinesInUse {
     const lines: Record<string, number> = {};
     for (const trunkId of trunksOf(this.#options.calls())) lines[trunkId] = (lines[trunkId] ?? 0) + 1;
@@ -56,17 +55,20 @@ export class TrunkLines {
     this.#partners = lines;
   }
 
-  /** For an ordinary call. */
+  /** Whether the trunk has no line for an ordinary call. */
   isFull(trunkId: string): boolean {
     return this.#findFull(this.inUse).has(trunkId);
   }
 
-  /** Ordinary calls have found no line since then. Wall clock. */
+  /** Returns the wall-clock time since which the trunk has had no line for ordinary calls. */
   fullSinceWallMs(trunkId: string): number | undefined {
     return this.#full.get(trunkId);
   }
 
-  /** @returns each trunk with its backups behind it, those that answer first; for an ordinary call none that is full */
+  /**
+   * Returns each trunk followed by its backups, with responsive trunks first. Full trunks are omitted for an ordinary
+   * call.
+   */
   choose(trunkIds: readonly string[], isEmergency: boolean): readonly string[] {
     const { watch } = this.#options;
     const all = [...new Set(trunkIds.flatMap((id) => [id, ...this.#backupsOf(id)]))];
@@ -75,16 +77,16 @@ export class TrunkLines {
     return isEmergency ? [...free, ...watch.inOrder(all.filter((id) => full.has(id)))] : free;
   }
 
-  /** No backup leads back to where it began (firmware-config/validate/check-telephony.ts). */
+  /** Backup chains have no cycles (firmware-config/check-telephony.ts). */
   #backupsOf(trunkId: string): readonly string[] {
     const backups = this.#options.trunks.filter(({ backupFor }) => backupFor === trunkId);
     return backups.flatMap(({ id }) => [id, ...this.#backupsOf(id)]);
   }
 
   #findFull(own: LinesInUse): ReadonlySet<string> {
-    const { trunks, reserve, isPartnerThere } = this.#options;
-    // The calls of a partner that has died are ours, or gone.
-    const partners = isPartnerThere() ? this.#partners : {};
+    const { trunks, reserve, isPartnerUp } = this.#options;
+    // A failed partner's calls have been adopted here or have ended.
+    const partners = isPartnerUp() ? this.#partners : {};
     const full = trunks.filter(({ id, callsMax, isEmergencyTrunk }) => {
       const forOrdinary = isEmergencyTrunk ? Math.max(1, callsMax - reserve) : callsMax;
       return (own[id] ?? 0) + (partners[id] ?? 0) >= forOrdinary;
@@ -92,17 +94,17 @@ export class TrunkLines {
     return new Set(full.map(({ id }) => id));
   }
 
-  async #look(): Promise<void> {
-    const { clock, onTell } = this.#options;
-    let told = '{}';
+  async #poll(): Promise<void> {
+    const { clock, onPublish } = this.#options;
+    let published = '{}';
     while (!this.#isStopped) {
-      await clock.sleep(TELL_EVERY_MS);
+      await clock.sleep(PUBLISH_INTERVAL_MS);
       const lines = this.inUse;
       const full = [...this.#findFull(lines)];
       this.#full = new Map(full.map((id) => [id, this.#full.get(id) ?? clock.wallMs()]));
       const text = JSON.stringify(lines);
-      if (text !== told) onTell(lines);
-      told = text;
+      if (text !== published) onPublish(lines);
+      published = text;
     }
   }
 }

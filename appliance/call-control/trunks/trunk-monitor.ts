@@ -1,7 +1,7 @@
 /**
- * Whether the carriers answer: an OPTIONS to each trunk every `optionsEverySeconds` (RFC 3261 11). Two misses and a trunk
- * counts as down, one answer and it is up; a trunk that is down is tried last, never left out: what it says to an
- * INVITE counts more than what it says to us.
+ * Monitors carriers by sending an OPTIONS to each trunk every `optionsEverySeconds` (RFC 3261 11). A trunk is down
+ * after two misses and up after one response. A trunk that is down is tried last but never skipped, because its
+ * response to an INVITE matters more than its response to a probe.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -10,16 +10,16 @@ import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 
 export interface TrunkStatus {
   readonly trunkId: string;
-  /** Undefined: not asked yet, or never to be asked. */
+  /** Undefined if the trunk has not been probed yet or probing is disabled. */
   readonly isUp: boolean | undefined;
-  /** Of the last answer; 408: none. */
+  /** Status of the last response; 408 if there was none. */
   readonly lastStatus: number | undefined;
-  /** It is down because we do not believe its certificate. */
+  /** Whether the trunk is down because its certificate is not trusted. */
   readonly isUntrusted: boolean;
   readonly sinceWallMs: number;
 }
 
-export interface TrunkWatchOptions {
+export interface TrunkMonitorOptions {
   readonly trunks: readonly TelephonyTrunk[];
   readonly signalling: Pick<SignallingPort, 'probe'>;
   readonly clock: Clock;
@@ -33,17 +33,17 @@ interface Watched {
   misses: number;
 }
 
-/** An answer of any kind is a sign of life, but that it cannot serve (RFC 3261 21.5.4). */
+/** Any response counts as alive, except 503 Service Unavailable (RFC 3261 21.5.4). */
 function isAlive(status: number): boolean {
   return status !== 408 && status !== 503;
 }
 
-export class TrunkWatch {
-  readonly #options: TrunkWatchOptions;
+export class TrunkMonitor {
+  readonly #options: TrunkMonitorOptions;
   readonly #trunks: ReadonlyMap<string, Watched>;
   #isStopped = false;
 
-  constructor(options: TrunkWatchOptions) {
+  constructor(options: TrunkMonitorOptions) {
     this.#options = options;
     const sinceWallMs = options.clock.wallMs();
     this.#trunks = new Map(
@@ -69,7 +69,7 @@ export class TrunkWatch {
     return [...this.#trunks.values()].map(({ status }) => status);
   }
 
-  /** Those that are up first; otherwise in the order given. */
+  /** Moves trunks that are down to the end and otherwise keeps the order. */
   inOrder(trunkIds: readonly string[]): readonly string[] {
     const isDown = (id: string): boolean => this.#trunks.get(id)?.status.isUp === false;
     return [...trunkIds.filter((id) => !isDown(id)), ...trunkIds.filter(isDown)];

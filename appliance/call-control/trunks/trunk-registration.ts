@@ -1,6 +1,6 @@
 /**
- * Registers at the carriers that want it (RFC 3261 10.2): each service address that is here, with each of those trunks. What
- * was registered outlives a takeover, since its Contact is the address; whoever holds that refreshes it.
+ * Registers each locally held service address with each trunk that requires it (RFC 3261 10.2). A registration survives
+ * a takeover because its Contact is the service address; the current holder refreshes it.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -10,10 +10,10 @@ import type { ServiceAddresses } from '../routing/destination-resolver.js';
 
 export interface TrunkRegistration {
   readonly trunkId: string;
-  /** Whose service address is registered. */
+  /** Home node ID of the registered service address. */
   readonly home: string;
   readonly isRegistered: boolean;
-  /** Of the last answer; 408: none; 0: not tried yet. */
+  /** Status of the last response; 408 if there was none, 0 if not tried yet. */
   readonly lastStatus: number;
   readonly sinceWallMs: number;
 }
@@ -21,18 +21,21 @@ export interface TrunkRegistration {
 export interface TrunkRegistrarOptions {
   readonly trunks: readonly TelephonyTrunk[];
   readonly addresses: ServiceAddresses;
-  /** On which the service addresses listen. */
+  /** The ports on which the service addresses listen. */
   readonly ports: { readonly sip: number; readonly sipTls: number };
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
   readonly signalling: Pick<SignallingPort, 'register'>;
-  /** A node that may not do everything takes no carrier from whoever has it (cluster/site-role). Never rejects. */
-  readonly isIsland: () => Promise<boolean>;
+  /**
+   * Whether this node is isolated. It must then not take a registration from the node that has it (cluster/standing).
+   * Never rejects.
+   */
+  readonly isIsolated: () => Promise<boolean>;
   readonly newCallId: () => string;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-interface Kept {
+interface RegistrationState {
   registration: TrunkRegistration;
   readonly sipCallId: string;
   cseq: number;
@@ -40,29 +43,29 @@ interface Kept {
   timer: Timer | undefined;
   isHeld: boolean;
   isAsking: boolean;
-  /** A carrier may want more (RFC 3261 10.2.8). */
+  /** The requested expiry, which a carrier may require to be longer (RFC 3261 10.2.8). */
   expiresSeconds: number;
 }
 
 const EXPIRES_SECONDS = 600;
 const EXPIRES_SECONDS_MAX = 86_400;
-/** A carrier that allows less is asked sooner; never more often than this. */
+/** Minimum refresh interval, even if the carrier grants a shorter expiry. */
 const REFRESH_MS_MIN = 10_000;
 const RETRY_MS = 2000;
 const RETRY_MS_MAX = 120_000;
-/** An answer to a challenge counts one further. */
+/** The retry that answers a challenge uses the next CSeq. */
 const CSEQ_STEP = 2;
 
 export class TrunkRegistrar {
   readonly #options: TrunkRegistrarOptions;
-  readonly #kept = new Map<string, Kept>();
+  readonly #registrations = new Map<string, RegistrationState>();
 
   constructor(options: TrunkRegistrarOptions) {
     this.#options = options;
     const { trunks, addresses, clock, newCallId } = options;
     for (const { id: trunkId, kind } of trunks)
       for (const home of kind === 'registering' ? addresses.keys() : [])
-        this.#kept.set(`${trunkId} ${home}`, {
+        this.#registrations.set(`${trunkId} ${home}`, {
           registration: { trunkId, home, isRegistered: false, lastStatus: 0, sinceWallMs: clock.wallMs() },
           sipCallId: newCallId(),
           cseq: 0,
@@ -74,88 +77,88 @@ export class TrunkRegistrar {
         });
   }
 
-  /** Of the addresses that are here. */
+  /** Lists the registrations of the addresses that this node holds. */
   list(): readonly TrunkRegistration[] {
-    const held = [...this.#kept.values()].flatMap(({ registration, isHeld }) =>
+    const held = [...this.#registrations.values()].flatMap(({ registration, isHeld }) =>
       isHeld ? [registration] : [],
     );
     return held.sort((one, other) => (one.home < other.home ? -1 : 1));
   }
 
-  /** Told again and again. */
+  /** Sets whether this node holds an address. Called on every poll. */
   setHeld(home: string, isHeld: boolean): void {
-    for (const kept of this.#kept.values()) {
-      if (kept.registration.home !== home || kept.isHeld === isHeld) continue;
-      kept.isHeld = isHeld;
-      kept.timer?.cancel();
-      if (isHeld) void this.#register(kept);
+    for (const entry of this.#registrations.values()) {
+      if (entry.registration.home !== home || entry.isHeld === isHeld) continue;
+      entry.isHeld = isHeld;
+      entry.timer?.cancel();
+      if (isHeld) void this.#register(entry);
     }
   }
 
   stop(): void {
-    for (const kept of this.#kept.values()) {
-      kept.isHeld = false;
-      kept.timer?.cancel();
+    for (const entry of this.#registrations.values()) {
+      entry.isHeld = false;
+      entry.timer?.cancel();
     }
   }
 
-  async #register(kept: Kept): Promise<void> {
+  async #register(entry: RegistrationState): Promise<void> {
     const { trunks, addresses, ports, credentialsOf, signalling, clock } = this.#options;
-    const { trunkId, home } = kept.registration;
+    const { trunkId, home } = entry.registration;
     const trunk = trunks.find(({ id }) => id === trunkId);
     const address = addresses.get(home);
-    if (trunk === undefined || address === undefined || kept.isAsking) return;
+    if (trunk === undefined || address === undefined || entry.isAsking) return;
     const { host, port, transport, user = trunkId } = trunk;
     const suffix = transport === 'udp' ? '' : `;transport=${transport}`;
     const ownPort = transport === 'tls' ? ports.sipTls : ports.sip;
-    kept.isAsking = true;
-    if (await this.#options.isIsland()) {
-      kept.isAsking = false;
-      if (kept.isHeld) kept.timer = clock.schedule(RETRY_MS, () => void this.#register(kept));
+    entry.isAsking = true;
+    if (await this.#options.isIsolated()) {
+      entry.isAsking = false;
+      if (entry.isHeld) entry.timer = clock.schedule(RETRY_MS, () => void this.#register(entry));
       return;
     }
-    kept.cseq += CSEQ_STEP;
+    entry.cseq += CSEQ_STEP;
     const { status, expiresSeconds } = await signalling.register({
       registrar: `sip:${host}:${String(port)}${suffix}`,
       aor: `sip:${user}@${host}`,
       contact: `sip:${user}@${address}:${String(ownPort)}${suffix}`,
       localAddress: address,
-      expiresSeconds: kept.expiresSeconds,
+      expiresSeconds: entry.expiresSeconds,
       credentials: credentialsOf(trunkId),
-      sipCallId: kept.sipCallId,
-      cseq: kept.cseq,
+      sipCallId: entry.sipCallId,
+      cseq: entry.cseq,
     });
-    kept.isAsking = false;
-    if (status === 423 && expiresSeconds > kept.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
-      kept.expiresSeconds = expiresSeconds;
-      if (kept.isHeld) void this.#register(kept);
+    entry.isAsking = false;
+    if (status === 423 && expiresSeconds > entry.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
+      entry.expiresSeconds = expiresSeconds;
+      if (entry.isHeld) void this.#register(entry);
       return;
     }
-    this.#note(kept, status);
-    if (!kept.isHeld) return;
+    this.#recordStatus(entry, status);
+    if (!entry.isHeld) return;
     const isRegistered = status === 200;
-    kept.failures = isRegistered ? 0 : kept.failures + 1;
+    entry.failures = isRegistered ? 0 : entry.failures + 1;
     const refreshMs = Math.max(REFRESH_MS_MIN, (expiresSeconds * 1000) / 2);
-    const retryMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** Math.min(kept.failures, 10));
-    kept.timer = clock.schedule(isRegistered ? refreshMs : retryMs, () => void this.#register(kept));
+    const retryMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** Math.min(entry.failures, 10));
+    entry.timer = clock.schedule(isRegistered ? refreshMs : retryMs, () => void this.#register(entry));
   }
 
-  #note(kept: Kept, status: number): void {
+  #recordStatus(entry: RegistrationState, status: number): void {
     const { clock, log } = this.#options;
-    const { isRegistered: was, sinceWallMs, lastStatus, ...rest } = kept.registration;
+    const { isRegistered: was, sinceWallMs, lastStatus, ...rest } = entry.registration;
     const isRegistered = status === 200;
     const hasChanged = was !== isRegistered || lastStatus === 0;
-    kept.registration = {
+    entry.registration = {
       ...rest,
       isRegistered,
       lastStatus: status,
       sinceWallMs: hasChanged ? clock.wallMs() : sinceWallMs,
     };
     if (!hasChanged) return;
-    if (isRegistered) log.info(kept.registration, 'registered at a carrier');
+    if (isRegistered) log.info(entry.registration, 'registered at a carrier');
     else
       log.error(
-        kept.registration,
+        entry.registration,
         'a carrier has not registered us, its calls do not come here: look at user, password file and network',
       );
   }

@@ -1,10 +1,10 @@
-/** Passwords of trunks, which stand in files of the node. */
+/** Reads trunk passwords from files on the node. */
 import { readFile } from 'node:fs/promises';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import type { Credentials } from '../ports/signalling-port.js';
 
-/** A file that is missing costs its trunk the password, and the house nothing else. @returns by trunk */
+/** Returns the credentials, keyed by trunk ID. A missing file affects only its own trunk. */
 export async function readTrunkSecrets(
   { trunks }: Pick<Telephony, 'trunks'>,
   log: Log,

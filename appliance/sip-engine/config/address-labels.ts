@@ -1,13 +1,14 @@
 /**
- * Which address a socket belongs to. The ids of service addresses are the same on both nodes: they begin tags,
- * branches and records, so that a stray request can be attributed. Other addresses get ids of their own.
+ * Assigns an address ID to each listening socket. Service address IDs are the same on both nodes and prefix tags,
+ * branches and records, so that an unmatched request can be attributed to its address. Other addresses get generated
+ * IDs.
  */
 import { isSameHost } from '../message/ip-address.js';
 import { ANY_ADDRESS } from './address-texts.js';
 import type { ServiceAddress, SipListen } from './engine-config.js';
 
-/** A socket that is open, or can be. */
-export interface PlacedListen extends SipListen {
+/** A listening socket with a concrete address, ready to be opened. */
+export interface ResolvedListen extends SipListen {
   readonly addressId: string;
 }
 
@@ -27,30 +28,32 @@ export function labelAddresses(
   );
 }
 
-/** fe80::/10 (RFC 4291 2.4): without a zone it cannot be bound, and no SIP message can name it. */
+/**
+ * Matches fe80::/10 (RFC 4291 2.4). Such an address cannot be bound without a zone and cannot appear in a SIP message.
+ */
 function isLinkLocal(address: string): boolean {
   return /^fe[89ab]/i.test(address);
 }
 
 /**
- * Puts the machine's addresses in the place of `*`. Service addresses are among them whether or not this node holds
- * them now: their sockets are opened before they come.
- * @param machineAddresses numeric, of all interfaces
+ * Expands `*` to the machine's addresses. Service addresses are included even if this node does not hold them now, so
+ * that their sockets are already open when they arrive.
+ * @param machineAddresses Numeric addresses of all interfaces.
  */
-export function placeListens(
+export function resolveListens(
   listens: readonly SipListen[],
   serviceAddresses: readonly ServiceAddress[],
   machineAddresses: readonly string[],
-): readonly PlacedListen[] {
+): readonly ResolvedListen[] {
   const placed: SipListen[] = listens.filter(({ address }) => address !== ANY_ADDRESS);
   const candidates = [...serviceAddresses.map(({ address }) => address), ...machineAddresses];
   for (const any of listens.filter(({ address }) => address === ANY_ADDRESS)) {
     for (const address of candidates.filter((one) => !isLinkLocal(one))) {
-      const isThere = placed.some(
+      const isDuplicate = placed.some(
         (one) => one.protocol === any.protocol && one.port === any.port && isSameHost(one.address, address),
       );
-      if (!isThere) placed.push({ ...any, address });
+      if (!isDuplicate) placed.push({ ...any, address });
     }
   }
-  return labelAddresses(placed, serviceAddresses) as readonly PlacedListen[];
+  return labelAddresses(placed, serviceAddresses) as readonly ResolvedListen[];
 }

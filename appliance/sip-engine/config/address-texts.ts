@@ -1,4 +1,6 @@
-/** Addresses and ports as people write them on a command line and in a file. Nothing here throws. */
+/**
+ * Parses addresses and ports as written on the command line or in the configuration file. Invalid input never throws.
+ */
 import { isIP } from 'node:net';
 import { findNumber } from '../message/sip-characters.js';
 import { withoutBrackets } from '../message/ip-address.js';
@@ -10,12 +12,12 @@ import type { HostPort } from './engine-config.js';
 
 export const SIP_PROTOCOLS = ['udp', 'tcp', 'tls'] as const satisfies readonly SipProtocol[];
 
-/** Every address of the machine. */
+/** Wildcard for all addresses of the machine. */
 export const ANY_ADDRESS = '*';
 
 const COLON = 0x3a;
 
-/** `192.0.2.1:9022`, `[2001:db8::1]:9022` or `name:9022`; undefined for anything else. */
+/** Parses `192.0.2.1:9022`, `[2001:db8::1]:9022` or `name:9022`. Returns undefined for anything else. */
 export function findHostPort(text: string): HostPort | undefined {
   const scanner = new ValueScanner(text, 'address');
   try {
@@ -30,7 +32,7 @@ export function findHostPort(text: string): HostPort | undefined {
   }
 }
 
-/** `protocol:rest` with a protocol of the list. */
+/** Splits `protocol:rest`. Returns undefined if the protocol is not in `protocols`. */
 export function splitProtocol<P extends string>(
   text: string,
   protocols: readonly P[],
@@ -45,7 +47,7 @@ export interface ListenText {
   readonly port: number;
 }
 
-/** `udp:192.0.2.1:5060`, `tls:[2001:db8::1]:5061` or `tcp:*:5060`; undefined for anything else. */
+/** Parses `udp:192.0.2.1:5060`, `tls:[2001:db8::1]:5061` or `tcp:*:5060`. Returns undefined for anything else. */
 export function findListen(text: string): ListenText | undefined {
   const parts = splitProtocol(text, SIP_PROTOCOLS);
   if (parts === undefined) return undefined;
@@ -54,7 +56,7 @@ export function findListen(text: string): ListenText | undefined {
   return at && { protocol: parts.protocol, address: isAny ? ANY_ADDRESS : at.host, port: at.port };
 }
 
-/** A numeric address without brackets, or a network such as `10.0.0.0/8` and `2001:db8::/32`. */
+/** Checks for a numeric address without brackets, or a network such as `10.0.0.0/8` or `2001:db8::/32`. */
 export function isNetwork(text: string): boolean {
   const slash = text.indexOf('/');
   if (slash < 0) return isIP(text) !== 0;

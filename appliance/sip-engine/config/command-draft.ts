@@ -1,45 +1,51 @@
-/** What the options of a command line amount to: a document like the file, and which option set which field of it. */
+/**
+ * Collects command-line options into an object shaped like the configuration file, and records which option set each
+ * field.
+ */
 import { findNumber } from '../message/sip-characters.js';
 import { findListen } from './address-texts.js';
 import { isDocument, type ConfigDocument } from './config-section.js';
 import { findContactListens } from './contact-option.js';
 import type { ConfigProblems } from './config-problems.js';
 
-type MutableDocument = Record<string, unknown>;
+type MutableConfig = Record<string, unknown>;
 
-/** A socket as the file would have it; a text that is none stays one, for the reader of the file to refuse. */
-type DraftListen = MutableDocument | string;
+/**
+ * A listening socket in the format of the file. Unparsable text is kept as a string, so that validation rejects it
+ * later.
+ */
+type DraftListen = MutableConfig | string;
 
-/** An option is one text: what is wrong with a part of it is wrong with the option. */
+/** An option is a single string, so a problem in any of these fields is reported against the whole option. */
 const LISTEN_PARTS = ['', '.protocol', '.address', '.port'];
 
 export class CommandDraft {
   readonly problems: ConfigProblems;
-  readonly document: MutableDocument = {};
+  readonly document: MutableConfig = {};
   readonly origins = new Map<string, string>();
   configFile: string | undefined;
   secretFile: string | undefined;
   readonly #listens: DraftListen[] = [];
-  /** What the last `--listen` or `--contact` added: the options behind it are about these. */
-  #lastListens: { readonly index: number; readonly listen: MutableDocument }[] = [];
+  /** Sockets added by the last `--listen` or `--contact`. The options that follow apply to them. */
+  #lastListens: { readonly index: number; readonly listen: MutableConfig }[] = [];
   readonly #controlPort: { address?: string; tcp?: string; tls?: string } = {};
 
   constructor(problems: ConfigProblems) {
     this.problems = problems;
   }
 
-  /** @param path of a field, `tls.keyFile` */
+  /** @param path Dotted field path, such as `tls.keyFile`. */
   set(path: string, value: unknown, option: string): void {
     if (this.origins.has(path)) this.problems.add(option, 'it is given twice', 'Give it once.');
     this.origins.set(path, option);
     const names = path.split('.');
     const last = names.pop() ?? path;
     let target = this.document;
-    for (const name of names) target = (target[name] ??= {}) as MutableDocument;
+    for (const name of names) target = (target[name] ??= {}) as MutableConfig;
     target[last] = value;
   }
 
-  /** A text that is no number stays one, for the reader of the file to refuse. */
+  /** Sets a numeric field. Non-numeric text is kept as a string, so that validation rejects it later. */
   setNumber(path: string, text: string, option: string): void {
     this.set(path, findNumber(text, Number.MAX_SAFE_INTEGER) ?? text, option);
   }
@@ -68,7 +74,7 @@ export class CommandDraft {
     this.#describeListens('localNets', [text], option);
   }
 
-  /** drachtio-server has the address and the two ports of its control port apart. */
+  /** drachtio-server has separate options for the control address and its TCP and TLS ports. */
   setControlPart(part: 'address' | 'tcp' | 'tls', text: string): void {
     this.#controlPort[part] = text;
   }
@@ -79,12 +85,12 @@ export class CommandDraft {
     limits.trustedSources.push(text);
   }
 
-  /** One service for all methods. */
+  /** The command line configures a single request handler for all SIP methods. */
   setHandlerPart(name: 'url' | 'httpMethod', text: string, option: string): void {
-    const handlers = (this.document['requestHandlers'] ??= [{ method: '*' }]) as [MutableDocument];
+    const handlers = (this.document['requestHandlers'] ??= [{ method: '*' }]) as [MutableConfig];
     handlers[0][name] = text;
     this.origins.set(`requestHandlers[0].${name}`, option);
-    // Whoever gives the method of asking without the service is told by the option that is missing.
+    // If the HTTP method is given without a URL, report the problem against the missing option.
     if (!this.origins.has('requestHandlers[0].url'))
       this.origins.set('requestHandlers[0].url', '--http-handler');
   }
@@ -125,12 +131,12 @@ export class CommandDraft {
   }
 }
 
-/** What the command line says wins; a list replaces a list. */
-export function mergeDocuments(file: ConfigDocument, command: ConfigDocument): ConfigDocument {
-  const merged: MutableDocument = { ...file };
+/** Merges the command line over the file. Objects are merged recursively; lists are replaced. */
+export function mergeConfigs(file: ConfigDocument, command: ConfigDocument): ConfigDocument {
+  const merged: MutableConfig = { ...file };
   for (const [name, value] of Object.entries(command)) {
     const before = merged[name];
-    merged[name] = isDocument(before) && isDocument(value) ? mergeDocuments(before, value) : value;
+    merged[name] = isDocument(before) && isDocument(value) ? mergeConfigs(before, value) : value;
   }
   return merged;
 }

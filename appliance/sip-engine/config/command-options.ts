@@ -1,8 +1,8 @@
-/** The options of the engine's command line, one line each; names of drachtio-server are kept where it has the option. */
+/** The engine's command-line options. Options that drachtio-server also has keep its names. */
 import type { CommandDraft } from './command-draft.js';
 
 export interface CommandOption {
-  /** What the value is, for the help; absent: it takes none. */
+  /** Placeholder for the value in the help text. Absent if the option takes no value. */
   readonly value?: string;
   readonly help: string;
   readonly apply: (draft: CommandDraft, value: string, option: string) => void;
@@ -34,7 +34,7 @@ const toList =
     draft.append(path, value, option);
   };
 
-/** drachtio-server has two names for levels that we have not. */
+/** Maps two drachtio-server log levels that the engine does not have. */
 const LEVEL_NAMES: Readonly<Record<string, string>> = { notice: 'info', warning: 'warn' };
 
 const toLogLevel: Apply = (draft, value, option) => {

@@ -1,4 +1,4 @@
-/** Rules for the texts of single fields, and what several readers share. */
+/** Validators for individual string fields, and helpers shared by the configuration readers. */
 import { isIP } from 'node:net';
 import { isDigestAlgorithm } from '../digest/digest-response.js';
 import { parseNameAddress } from '../message/name-address.js';
@@ -9,7 +9,7 @@ import { ANY_ADDRESS, findHostPort, isNetwork } from './address-texts.js';
 import type { ConfigSection, TextCheck } from './config-section.js';
 import type { HostPort, KeyPairFiles } from './engine-config.js';
 
-/** `{name: value}`, or nothing where there is no value. */
+/** Returns `{name: value}`, or an empty object if the value is undefined. */
 export function whereGiven<N extends string, T>(name: N, value: T | undefined): Partial<Record<N, T>> {
   return value === undefined ? {} : ({ [name]: value } as Partial<Record<N, T>>);
 }
@@ -32,14 +32,14 @@ export const asMethod: TextCheck = (text) =>
 export const asDigestAlgorithm: TextCheck = (text) =>
   isDigestAlgorithm(text) ? undefined : ['it is no algorithm', 'Write it as SHA-256 or MD5.'];
 
-/** Between quotes in a challenge, and the same text in every hash: nothing in it may need an escape. */
+/** The realm is quoted in challenges and hashed verbatim, so it must not contain characters that need escaping. */
 export const asRealm: TextCheck = (text) =>
   asHeaderText(text) ??
   (text.includes('"') || text.includes('\\')
     ? ['it has a quote or a backslash', 'Use a name without them, such as ward.example.']
     : undefined);
 
-/** It becomes a header: a line end in it would begin another one. */
+/** The value is written into a header, where a line break would inject another header. */
 export const asHeaderText: TextCheck = (text) => {
   for (let index = 0; index < text.length; index += 1) {
     const code = text.charCodeAt(index);
@@ -72,7 +72,10 @@ export interface DirectApplication extends HostPort {
   readonly isTls: boolean;
 }
 
-/** `tcp:host:port` and `tls:host:port`, with or without `//`: an application that listens itself. */
+/**
+ * Parses `tcp:host:port` or `tls:host:port`, with or without `//`: the address of an application that accepts outbound
+ * connections.
+ */
 export function findDirectApplication(url: string): DirectApplication | undefined {
   const scheme = url.slice(0, 4);
   if (scheme !== 'tcp:' && scheme !== 'tls:') return undefined;
@@ -81,7 +84,7 @@ export function findDirectApplication(url: string): DirectApplication | undefine
   return at && { ...at, isTls: scheme === 'tls:' };
 }
 
-/** Not shown in the sentence: it may hold a password. */
+/** The message omits the URL because it may contain a password. */
 export const asHandlerUrl: TextCheck = (text) =>
   isHandlerUrl(text)
     ? undefined
@@ -90,12 +93,15 @@ export const asHandlerUrl: TextCheck = (text) =>
         'Write http://HOST:PORT/PATH, https:..., tcp:HOST:PORT or tls:HOST:PORT.',
       ];
 
-/** Both are needed. */
+/** Reads `keyFile` and `certFile`. Both are required. */
 export function readKeyPair(section: ConfigSection): KeyPairFiles {
   return { keyFile: section.text('keyFile'), certFile: section.text('certFile') };
 }
 
-/** drachtio's framing has `|` and line ends between fields: an application could not say such a secret. */
+/**
+ * The drachtio protocol separates fields with `|` and line breaks, so an application could not send a secret that
+ * contains them.
+ */
 export const asSecret: TextCheck = (text) =>
   /[|\r\n]/.test(text)
     ? ['it has a bar or a line end', 'Use another secret: an application could not say this one.']
@@ -113,7 +119,10 @@ export const asHost: TextCheck = (text) =>
     ? undefined
     : ['it is neither a name nor an address', 'Write a name, 192.0.2.1 or 2001:db8::1.'];
 
-/** A wildcard socket answers from the machine's first address, whichever was asked. */
+/**
+ * Rejects kernel wildcards: such a socket replies from the machine's first address, regardless of which address
+ * received the request.
+ */
 export const asListenAddress: TextCheck = (text) =>
   text === '0.0.0.0' || text === '::'
     ? [`${text} is no address that can answer`, 'Write * for every address of the machine.']
@@ -121,7 +130,7 @@ export const asListenAddress: TextCheck = (text) =>
       ? undefined
       : asAddress(text);
 
-/** Ids of the form x0 are given to the addresses that have none. */
+/** IDs of the form `x0` are reserved for addresses that have no configured ID. */
 export const asId: TextCheck = (text) =>
   text.length > ID_LENGTH_MAX || !/^[A-Za-z0-9]+$/.test(text) || /^x[0-9]+$/.test(text)
     ? ['it will not do as an id', 'Use 1 to 16 letters and digits, not x and a number.']

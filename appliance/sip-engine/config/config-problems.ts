@@ -1,18 +1,18 @@
-/** Collects what is wrong with the options of an engine, so that a person corrects them all at once. */
+/** Collects all configuration problems, so that the operator can fix them in one pass. */
 import type { OperatingError } from '../../../cluster/base/errors.js';
 import { sipErrors } from '../errors.js';
 import { findNearestName } from './nearest-name.js';
 
-/** Never holds a secret: what is reported goes to terminals and logs. */
+/** One configuration problem. It is printed and logged, so it must never contain a secret. */
 export interface ConfigProblem {
-  /** The field as one would write it (`listen[1].port`), or the option (`--listen`). */
+  /** The field path (`listen[1].port`) or the option (`--listen`). */
   readonly path: string;
   readonly problem: string;
-  /** What to write instead, as a sentence. */
+  /** A sentence that says how to fix the problem. */
   readonly fix: string;
 }
 
-/** Path of a field -> the option that set it. */
+/** Maps a field path to the option that set it. */
 export type FieldOrigins = ReadonlyMap<string, string>;
 
 function describe({ path, problem, fix }: ConfigProblem): string {
@@ -27,7 +27,7 @@ export class ConfigProblems {
     return this.#problems.length;
   }
 
-  /** From here on, fields that an option has set are called by the option. */
+  /** Reports later problems under the option name if an option set the field. */
   useOrigins(origins: FieldOrigins): void {
     this.#origins = origins;
   }
@@ -47,7 +47,7 @@ export class ConfigProblems {
     return sipErrors.SIP_CONFIG_INVALID({ count: this.count, list, problems: [...this.#problems] });
   }
 
-  /** The option that set the field, or one of those that it is a part of. */
+  /** Replaces the field path, or its longest matching prefix, with the option that set it. */
   #shownPath(path: string): string {
     for (
       let end = path.length;

@@ -1,9 +1,9 @@
 /**
- * One object of the configuration while it is read: every field is asked for once, by its kind. What is wrong is
- * noted and a stand-in returned, so that the rest is judged too; nobody sees a stand-in, because a configuration
- * with problems is never returned.
+ * Reads one object of the configuration through typed accessors. An invalid field is recorded as a problem and a
+ * placeholder is returned, so that the remaining fields are validated too. Placeholders never escape, because a
+ * configuration with problems is never returned.
  */
-import { quoteForSentence } from '../message/sip-syntax-error.js';
+import { quoteForError } from '../message/sip-syntax-error.js';
 import type { ConfigProblems } from './config-problems.js';
 
 export type ConfigDocument = Readonly<Record<string, unknown>>;
@@ -12,9 +12,9 @@ export function isDocument(value: unknown): value is ConfigDocument {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** For a sentence; of objects only their kind. */
+/** Formats a value for an error message. Lists and objects are shown only by their type. */
 export function showValue(value: unknown): string {
-  if (typeof value === 'string') return quoteForSentence(value);
+  if (typeof value === 'string') return quoteForError(value);
   if (Array.isArray(value)) return 'a list';
   return isDocument(value) ? 'an object' : String(value);
 }
@@ -22,21 +22,24 @@ export function showValue(value: unknown): string {
 export interface IntegerRange {
   readonly min: number;
   readonly max: number;
-  /** What it counts, for the sentence: `milliseconds`. */
+  /** Unit for the error message, such as `milliseconds`. */
   readonly unit: string;
 }
 
-/** @returns what is wrong with the text, as a sentence without an end and what to write instead */
+/**
+ * Validates a string.
+ * @returns The problem (without a full stop) and the fix, or undefined if the string is valid.
+ */
 export type TextCheck = (text: string) => readonly [problem: string, fix: string] | undefined;
 
-/** Longest interval that a timer of the engine takes, 24 days; above it is a slip. */
+/** Longest interval that a timer supports (24 days). A larger value is treated as a mistake. */
 const MILLISECONDS_MAX = 2 ** 31 - 1;
 
 export class ConfigSection {
   readonly problems: ConfigProblems;
   readonly path: string;
   readonly #fields: ConfigDocument;
-  readonly #asked = new Set<string>();
+  readonly #knownFields = new Set<string>();
 
   constructor(problems: ConfigProblems, path: string, fields: ConfigDocument) {
     this.problems = problems;
@@ -48,9 +51,9 @@ export class ConfigSection {
     return this.path === '' ? name : `${this.path}.${name}`;
   }
 
-  /** null counts as absent: it is how a file says "the default". */
+  /** Returns the raw value of a field. null counts as absent, so a file can use it to select the default. */
   value(name: string): unknown {
-    this.#asked.add(name);
+    this.#knownFields.add(name);
     return Object.hasOwn(this.#fields, name) ? (this.#fields[name] ?? undefined) : undefined;
   }
 
@@ -58,11 +61,11 @@ export class ConfigSection {
     const value = this.value(name);
     if (value === undefined) return undefined;
     if (typeof value !== 'string' || value === '') {
-      this.#refuse(name, `${showValue(value)} is no text`, 'Write a text that is not empty.');
+      this.#addProblem(name, `${showValue(value)} is no text`, 'Write a text that is not empty.');
       return undefined;
     }
     const wrong = check?.(value);
-    if (wrong !== undefined) this.#refuse(name, ...wrong);
+    if (wrong !== undefined) this.#addProblem(name, ...wrong);
     return value;
   }
 
@@ -70,7 +73,7 @@ export class ConfigSection {
     const before = this.problems.count;
     const text = this.optionalText(name, check);
     if (text === undefined && this.problems.count === before)
-      this.#refuse(name, 'it is missing', 'Write a text that is not empty.');
+      this.#addProblem(name, 'it is missing', 'Write a text that is not empty.');
     return text ?? '';
   }
 
@@ -80,7 +83,7 @@ export class ConfigSection {
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max)
       return value;
     const fix = `Write a whole number from ${String(min)} to ${String(max)} (${unit}).`;
-    this.#refuse(name, `${showValue(value)} will not do`, fix);
+    this.#addProblem(name, `${showValue(value)} will not do`, fix);
     return undefined;
   }
 
@@ -99,7 +102,7 @@ export class ConfigSection {
   boolean(name: string, fallback: boolean): boolean {
     const value = this.value(name);
     if (value === undefined || typeof value === 'boolean') return value ?? fallback;
-    this.#refuse(
+    this.#addProblem(
       name,
       `${showValue(value)} is neither true nor false`,
       'Write true or false, without quotes.',
@@ -112,16 +115,16 @@ export class ConfigSection {
     if (value === undefined) return fallback;
     const choice = choices.find((candidate) => candidate === value);
     if (choice === undefined)
-      this.#refuse(name, `${showValue(value)} is not known`, `Write one of ${choices.join(', ')}.`);
+      this.#addProblem(name, `${showValue(value)} is not known`, `Write one of ${choices.join(', ')}.`);
     return choice ?? fallback;
   }
 
-  /** @param read is given each item with its path; undefined for one that it has refused */
+  /** @param read Called with each item and its path. Returns undefined for an invalid item. */
   list<T>(name: string, read: (item: unknown, path: string) => T | undefined): readonly T[] {
     const value = this.value(name);
     if (value === undefined) return [];
     if (!Array.isArray(value)) {
-      this.#refuse(name, `${showValue(value)} is no list`, 'Write a list in square brackets.');
+      this.#addProblem(name, `${showValue(value)} is no list`, 'Write a list in square brackets.');
       return [];
     }
     return value.flatMap(
@@ -140,7 +143,7 @@ export class ConfigSection {
     });
   }
 
-  /** @returns what `read` makes of the object; undefined when it is absent or no object */
+  /** @returns The result of `read`, or undefined if the field is absent or not an object. */
   optionalSection<T>(name: string, read: (section: ConfigSection) => T): T | undefined {
     const value = this.value(name);
     return value === undefined ? undefined : readSection(this.problems, this.pathOf(name), value, read);
@@ -150,24 +153,28 @@ export class ConfigSection {
     return this.list(name, (item, path) => readSection(this.problems, path, item, read));
   }
 
-  /** The same as optionalSection for one whose fields all have defaults. */
+  /** Like `optionalSection`, for a section whose fields all have defaults. */
   section<T>(name: string, read: (section: ConfigSection) => T): T {
     return this.optionalSection(name, read) ?? read(new ConfigSection(this.problems, this.pathOf(name), {}));
   }
 
-  /** Everything has been asked for: what else is there is a mistake. */
+  /** Reports every field that was not read as unknown. */
   end(): void {
     for (const name of Object.keys(this.#fields)) {
-      if (!this.#asked.has(name)) this.problems.addUnknown(this.pathOf(name), 'field', name, this.#asked);
+      if (!this.#knownFields.has(name))
+        this.problems.addUnknown(this.pathOf(name), 'field', name, this.#knownFields);
     }
   }
 
-  #refuse(name: string, problem: string, fix: string): void {
+  #addProblem(name: string, problem: string, fix: string): void {
     this.problems.add(this.pathOf(name), problem, fix);
   }
 }
 
-/** Reads an object to its end. @returns undefined, with a problem noted, when it is none */
+/**
+ * Reads an object and reports its unknown fields.
+ * @returns The result of `read`, or undefined (with a problem recorded) if the value is not an object.
+ */
 export function readSection<T>(
   problems: ConfigProblems,
   path: string,

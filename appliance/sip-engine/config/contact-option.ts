@@ -1,18 +1,18 @@
 /**
- * `--contact` of drachtio-server: a SIP URI whose host may be `*` and whose transport may be a list,
- * `sip:*:5060;transport=udp,tcp`. It means one socket for each transport.
+ * Parses drachtio-server's `--contact` option: a SIP URI whose host may be `*` and whose transport may be a list, as in
+ * `sip:*:5060;transport=udp,tcp`. It yields one socket per transport.
  */
 import { withoutBrackets } from '../message/ip-address.js';
 import { ANY_ADDRESS, findSipUri, SIP_PROTOCOLS, type ListenText } from './address-texts.js';
 
 const DEFAULT_PORT = { udp: 5060, tcp: 5060, tls: 5061 } as const;
 const TRANSPORT = ';transport=';
-/** A name that can be no host of anybody's, for what the grammar has no place for. */
+/** Reserved host name substituted for `*`, which the URI grammar does not allow. */
 const ANY_HOST = 'any.invalid';
-/** As drachtio-server has them, which leaves it to the kernel. */
+/** Wildcard hosts that drachtio-server accepts and passes to the kernel. */
 const WILDCARDS = [ANY_HOST, '0.0.0.0', '::'];
 
-/** The list of transports, and the URI without it. */
+/** Splits the contact into its transport list and the URI without that parameter. */
 function takeTransports(text: string): { readonly uri: string; readonly transports: string[] } {
   const start = text.toLowerCase().indexOf(TRANSPORT);
   if (start < 0) return { uri: text, transports: text.startsWith('sips:') ? ['tls'] : ['udp', 'tcp'] };
@@ -23,7 +23,10 @@ function takeTransports(text: string): { readonly uri: string; readonly transpor
   return { uri, transports: text.slice(valueStart, end).toLowerCase().split(',') };
 }
 
-/** @returns undefined for what is no such contact, or has a transport that the engine has not (ws, wss, sctp) */
+/**
+ * @returns One socket per transport, or undefined if the contact is invalid or uses an unsupported transport (ws, wss,
+ *   sctp).
+ */
 export function findContactListens(text: string): readonly ListenText[] | undefined {
   const { uri, transports } = takeTransports(text);
   const parsed = findSipUri(uri.replace(/^(sips?:)\*/, `$1${ANY_HOST}`));

@@ -1,16 +1,16 @@
 /**
- * Everything that is decided about an engine before it starts: one value, made once by parse-engine-arguments.ts,
- * frozen. Defaults and units are in docs/sip-engine.md.
+ * The engine's start-up configuration: a frozen value built once by parse-engine-arguments.ts. Defaults and units are
+ * in docs/sip-engine.md.
  *
- * Files are named, not read, except for the one with the secret: certificates and credentials are read again while
- * the engine runs.
+ * It holds file paths rather than contents (except for the secret), because certificates and credentials are reloaded
+ * at run time.
  */
 import type { DigestAlgorithm } from '../digest/digest-response.js';
 import type { SipUri } from '../message/sip-uri.js';
 import type { TransactionSettings } from '../transaction/transaction-step.js';
 import type { SipProtocol } from '../transport/sip-flow.js';
 
-/** Where a TCP service is: a name or an address without brackets. */
+/** Endpoint of a TCP service. The host is a name or an address without brackets. */
 export interface HostPort {
   readonly host: string;
   readonly port: number;
@@ -19,126 +19,137 @@ export interface HostPort {
 /** Paths of PEM files. */
 export interface KeyPairFiles {
   readonly keyFile: string;
-  /** With its chain. */
+  /** Includes the certificate chain. */
   readonly certFile: string;
 }
 
 export interface ControlListen {
   /** An address without brackets, or a name. */
   readonly address: string;
-  /** 0: any free one. */
+  /** 0 selects any free port. */
   readonly port: number;
   readonly tls?: KeyPairFiles;
 }
 
-/** A socket on which SIP arrives. */
+/** A listening socket for SIP. */
 export interface SipListen {
   readonly protocol: SipProtocol;
-  /** Numeric, without brackets; `*` is every address of the machine until expand-listens.ts has been asked. */
+  /**
+   * Numeric address without brackets. `*` stands for all addresses of the machine until address-labels.ts expands it.
+   */
   readonly address: string;
-  /** 0: any free one. */
+  /** 0 selects any free port. */
   readonly port: number;
-  /** Begins tags, branches and records. Absent only where the address is `*`. */
+  /** Prefix of tags, branches and records. Absent only if the address is `*`. */
   readonly addressId?: string;
-  /** What Via and Contact say to those who are not in `localNets`, where a NAT stands in between. */
+  /** Public address behind a NAT, advertised in Via and Contact to peers outside `localNets`. */
   readonly externalAddress?: string;
-  /** Addresses, or networks as `10.0.0.0/8`, that see this socket without the NAT. */
+  /** Addresses or networks (`10.0.0.0/8`) that reach this socket without NAT. */
   readonly localNets: readonly string[];
 }
 
-/** An address that moves between two nodes. */
+/** A virtual IP address that moves between the two nodes. */
 export interface ServiceAddress {
   /** 1 to 16 letters and digits, the same on both nodes. */
   readonly id: string;
   readonly address: string;
 }
 
-/** TLS of the SIP side, as server and as client. */
+/** TLS settings for SIP, used both as server and as client. */
 export interface SipTls extends KeyPairFiles {
-  /** Whom to believe; absent: the authorities that Node knows. */
+  /** Trusted CA certificates. Defaults to Node's built-in CAs. */
   readonly caFile?: string;
-  /** 48 bytes, the same on both nodes, so that a phone's session is resumed by either. */
+  /** TLS session ticket keys (48 bytes). Both nodes share them, so either can resume a phone's session. */
   readonly ticketKeysFile?: string;
-  /** Whether those whom we call must have a certificate that we believe. */
+  /** Whether outgoing connections require a trusted certificate. */
   readonly rejectUnauthorized: boolean;
 }
 
-/** Those of the transaction layer, but for its own 100: the engine sends that, when the partner holds the INVITE. */
+/**
+ * Transaction timers, except for the automatic 100 Trying: the engine sends that itself once the partner has stored the
+ * INVITE.
+ */
 export type EngineTimers = Omit<TransactionSettings, 'tryingMs'>;
 
 export type Refresher = 'none' | 'uac' | 'uas';
 
-/** RFC 4028. */
+/** Session timer settings (RFC 4028). */
 export interface SessionTimerConfig {
-  /** Shortest interval that is accepted, in seconds. */
+  /** Shortest accepted session interval, in seconds. */
   readonly minSe: number;
-  /** Who refreshes where the other side leaves it to us. */
+  /** The refresher to choose when the peer does not specify one. */
   readonly defaultRefresher: Refresher;
 }
 
 export interface EngineLimits {
   readonly transactionsMax: number;
   readonly dialogsMax: number;
-  /** TCP and TLS together. */
+  /** Combined limit for TCP and TLS. */
   readonly connectionsMax: number;
   readonly connectionsPerSource: number;
-  /** 0: no limit. */
+  /** 0 disables the limit. */
   readonly datagramsPerSecondPerSource: number;
-  /** Addresses or networks for which the two limits per source do not hold. */
+  /** Addresses or networks that are exempt from the two per-source limits. */
   readonly trustedSources: readonly string[];
 }
 
 /** Digest authentication by the engine itself (RFC 7616, RFC 8760). */
 export interface DigestConfig {
   readonly realm: string;
-  /** Key of the nonces, the same on both nodes. */
+  /** File with the key that signs nonces. It is the same on both nodes. */
   readonly keyFile: string;
-  /** JSON `{"user": {"sha256": hex, "md5": hex}}`: H(user:realm:password), at least one of the two. */
+  /**
+   * JSON file of the form `{"user": {"sha256": hex, "md5": hex}}`. Each value is H(user:realm:password); at least one
+   * is required.
+   */
   readonly credentialsFile: string;
-  /** In the order they are offered. */
+  /** Algorithms in the order they are offered. */
   readonly algorithms: readonly DigestAlgorithm[];
-  /** In upper case. */
+  /** SIP methods to challenge, in upper case. */
   readonly methods: readonly string[];
-  /** Addresses and networks that are not asked: trunks. */
+  /** Addresses and networks that are never challenged, such as trunks. */
   readonly exemptSources: readonly string[];
 }
 
-/** An HTTP service that is asked where requests go; a URL `tcp:` or `tls:` names the application itself. */
+/** An HTTP service that decides how requests are routed. A `tcp:` or `tls:` URL names the application directly. */
 export interface RequestHandlerConfig {
-  /** In upper case; `*` for those that have no handler of their own. */
+  /** SIP method in upper case, or `*` for all methods without their own handler. */
   readonly method: string;
   readonly url: string;
   readonly httpMethod: 'GET' | 'POST';
-  /** For question and answer together. */
+  /** Timeout for the whole HTTP exchange. */
   readonly timeoutMs: number;
 }
 
 export interface FallbackTarget {
-  /** Without a user it gets the one that was dialled. */
+  /** Target URI. If it has no user part, the dialled user is inserted. */
   readonly uri: string;
-  /** Value of P-Asserted-Identity there; absent: what the request has. */
+  /** P-Asserted-Identity to send to this target. Defaults to the value in the request. */
   readonly identity?: string;
 }
 
 export interface FallbackRoute {
-  /** User parts of Request-URIs as they are dialled, or their beginning with `*` behind it. */
+  /** Dialled Request-URI user parts. A trailing `*` matches a prefix. */
   readonly users: readonly string[];
-  /** One after another; at least one. */
+  /** Targets, tried in sequence. At least one is required. */
   readonly targets: readonly FallbackTarget[];
 }
 
-/** Where INVITEs go that have to be answered also when no application does. */
+/** Routing for INVITEs that must be answered even if no application responds. */
 export interface FallbackConfig {
-  /** How long they wait for the first word of an application. */
+  /** How long an INVITE waits for the first response from an application. */
   readonly afterMs: number;
-  /** How long a target may say nothing at all. */
+  /** How long to wait for any response from a target. */
   readonly triedMs: number;
-  /** Users of Contacts that we registered elsewhere: of these calls, To says what was dialled. */
+  /**
+   * User parts of the Contacts that we registered with other servers. For calls to these users, the dialled number is
+   * in the To header.
+   */
   readonly registeredAs: readonly string[];
   readonly routes: readonly FallbackRoute[];
 }
 
-/** The two stores in which partners keep what the other needs to go on. */
+/** The two stores through which the nodes replicate the state needed for a takeover. */
 export interface ContinuityConfig {
   readonly own: HostPort;
   readonly partner: HostPort;
@@ -146,37 +157,43 @@ export interface ContinuityConfig {
   readonly tls?: KeyPairFiles & { readonly caFile?: string };
   /** How long a 2xx waits for the partner's acknowledgement. */
   readonly heldMs: number;
-  /** How long the 100 to an INVITE waits for it. */
+  /** How long the 100 Trying for an INVITE waits for the partner's acknowledgement. */
   readonly tryingHeldMs: number;
-  /** Of the ownership under which the engine starts; absent where the node says it later. */
+  /** Ownership generation at start-up. Absent if the node service supplies it later. */
   readonly generation?: number;
 }
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'silent'] as const;
 
 export interface EngineConfig {
-  /** At least one. */
+  /** Control sockets. At least one is required. */
   readonly control: readonly ControlListen[];
-  /** Of applications at the control port; never empty. */
+  /** Shared secret that applications present on the control port. Never empty. */
   readonly secret: string;
-  /** At least one. */
+  /** SIP sockets. At least one is required. */
   readonly listen: readonly SipListen[];
   readonly serviceAddresses: readonly ServiceAddress[];
   readonly tls?: SipTls;
   readonly timers: EngineTimers;
-  /** Requests of more bytes go over TCP (RFC 3261 18.1.1); 0: all sizes go over UDP. */
+  /** Requests larger than this many bytes are sent over TCP (RFC 3261 18.1.1). 0 sends all sizes over UDP. */
   readonly mtu: number;
   readonly outboundProxy?: SipUri;
-  /** In-dialog requests go to where the phone's requests come from rather than to a Contact that differs. */
+  /** Sends in-dialog requests to the phone's source address if it differs from the Contact. */
   readonly natDetection: boolean;
-  /** Hosts, addresses and networks where no phone is: nobody can register a Contact there. */
+  /**
+   * Hosts, addresses and networks of peers that are not phones. A Contact that points to one of them cannot be
+   * registered.
+   */
   readonly peers: readonly string[];
   readonly sessionTimers: SessionTimerConfig;
-  /** Applications may ask for call records. */
+  /** Whether applications may subscribe to CDRs. */
   readonly cdrs: boolean;
   readonly limits: EngineLimits;
   readonly digest?: DigestConfig;
-  /** Key by which the engine knows calls that it proxied, or its partner; the same on both nodes. */
+  /**
+   * File with the key by which the engine recognises calls that it or its partner proxied. It is the same on both
+   * nodes.
+   */
   readonly proxyKeyFile?: string;
   readonly userAgent?: string;
   readonly server?: string;
@@ -184,9 +201,9 @@ export interface EngineConfig {
   readonly fallback?: FallbackConfig;
   readonly continuity?: ContinuityConfig;
   readonly metrics?: HostPort;
-  /** Path of a unix socket. */
+  /** Path of the admin unix socket. */
   readonly admin?: string;
   readonly log: { readonly level: (typeof LOG_LEVELS)[number] };
-  /** How long an INVITE whose application is gone waits for the next one. */
+  /** How long a pending INVITE waits for another application after its own has disconnected. */
   readonly pendingInviteMs: number;
 }

@@ -1,6 +1,6 @@
-/** "Did you mean": the known name that somebody most likely wanted to type. */
+/** Finds the closest known name for a "did you mean" suggestion. */
 
-/** Changes of one letter (add, drop, replace) that make `b` of `a`; Levenshtein's distance, one row at a time. */
+/** Levenshtein distance (insertions, deletions and substitutions), computed one row at a time. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i += 1) {
@@ -14,15 +14,15 @@ function distance(a: string, b: string): number {
   return row[b.length] ?? 0;
 }
 
-/** Longer words are no slips of anybody's finger, and the cost grows with the square. */
+/** Longer words are unlikely to be typos, and the cost is quadratic. */
 const WORD_LENGTH_MAX = 64;
 
-/** Without regard to case and dashes, so that `natdetection` finds `natDetection`. */
+/** Ignores case and dashes, so that `natdetection` matches `natDetection`. */
 function comparable(name: string): string {
   return name.toLowerCase().replaceAll('-', '');
 }
 
-/** @returns undefined when nothing is near: a far-fetched proposal is worse than none */
+/** @returns The closest name, or undefined if none is close enough to be a useful suggestion. */
 export function findNearestName(name: string, known: Iterable<string>): string | undefined {
   if (name.length > WORD_LENGTH_MAX) return undefined;
   const wanted = comparable(name);

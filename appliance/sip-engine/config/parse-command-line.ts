@@ -1,11 +1,11 @@
-/** Words of a command line -> CommandDraft. Which values are good is decided together with those of the file. */
+/** Parses command-line arguments into a `CommandDraft`. Values are validated later, together with the file. */
 import { CommandDraft } from './command-draft.js';
 import { COMMAND_OPTIONS, type CommandOption } from './command-options.js';
 import type { ConfigProblems } from './config-problems.js';
 
 interface Word {
   readonly name: string;
-  /** Behind `=`. */
+  /** The value after `=`. */
   readonly inline: string | undefined;
 }
 
@@ -24,13 +24,13 @@ function applyValue(draft: CommandDraft, option: CommandOption, shown: string, v
   else option.apply(draft, value, shown);
 }
 
-/** @returns how many words behind it belong to the option */
+/** @returns The number of following arguments that the option consumed. */
 function applyOption(draft: CommandDraft, { name, inline }: Word, next: string | undefined): number {
   const shown = `--${name}`;
   const { problems } = draft;
   const option = Object.hasOwn(COMMAND_OPTIONS, name) ? COMMAND_OPTIONS[name] : undefined;
   const isNextValue = inline === undefined && next !== undefined && findOptionWord(next) === undefined;
-  // The word behind a mistyped --secret may be the secret: it is neither judged nor shown.
+  // The argument after a mistyped --secret may be the secret, so it is skipped and never printed.
   if (option === undefined) {
     problems.addUnknown(shown, 'option', shown, OPTION_WORDS);
     return isNextValue ? 1 : 0;
@@ -48,7 +48,7 @@ export function parseCommandLine(argv: readonly string[], problems: ConfigProble
   const draft = new CommandDraft(problems);
   for (let index = 0; index < argv.length; index += 1) {
     const word = findOptionWord(argv[index]);
-    // Told by its place: it may be the second half of a secret that was not quoted.
+    // Report only the position: the argument may be the second half of an unquoted secret.
     if (word === undefined)
       problems.add(
         `argument ${String(index + 1)}`,

@@ -1,9 +1,9 @@
 /**
- * Command line, file and secret -> one frozen EngineConfig, or one error with everything that is wrong. Pure: files
- * and environment are given. Of the environment only WARDLINE_SIP_SECRET is read.
+ * Builds a frozen `EngineConfig` from the command line, file and secret, or throws one error that lists every problem.
+ * Pure: file access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
  */
 import { describeErrorChain } from '../../../cluster/base/errors.js';
-import { mergeDocuments, type CommandDraft } from './command-draft.js';
+import { mergeConfigs, type CommandDraft } from './command-draft.js';
 import { ConfigProblems } from './config-problems.js';
 import { isDocument, readSection, showValue, type ConfigDocument } from './config-section.js';
 import type { EngineConfig } from './engine-config.js';
@@ -13,20 +13,22 @@ import { readEngineConfig } from './read-engine-config.js';
 export { ENGINE_HELP } from './command-options.js';
 
 const SECRET_VARIABLE = 'WARDLINE_SIP_SECRET';
-/** Of drachtio-server, but for its address: there everybody on the network may connect. */
+/**
+ * Same port as drachtio-server, but on loopback. drachtio-server accepts connections from the whole network by default.
+ */
 const CONTROL_DEFAULTS = { address: '127.0.0.1', port: 9022 } as const;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** @throws what the system says */
+/** @throws The system error if the file cannot be read. */
 export type ReadFile = (path: string) => string;
 
-/** Somebody wants to know the options: print ENGINE_HELP and end with 0. */
+/** Checks for `--help`. If it is present, the caller prints `ENGINE_HELP` and exits with 0. */
 export function wantsHelp(argv: readonly string[]): boolean {
   return argv.includes('--help');
 }
 
-/** @returns undefined, with a problem noted, when the file cannot be read */
+/** @returns The contents, or undefined (with a problem recorded) if the file cannot be read. */
 function readNamedFile(
   problems: ConfigProblems,
   field: string,
@@ -45,7 +47,7 @@ function readNamedFile(
   }
 }
 
-/** The sentence of JSON.parse is left out: newer ones quote the text, which may hold the secret. */
+/** Omits the JSON.parse error message: newer Node versions quote the input, which may contain the secret. */
 function readConfigFile(problems: ConfigProblems, path: string, read: ReadFile): ConfigDocument | undefined {
   const text = readNamedFile(problems, '--config', path, read);
   if (text === undefined) return undefined;
@@ -66,14 +68,14 @@ function readConfigFile(problems: ConfigProblems, path: string, read: ReadFile):
 interface SecretSource {
   readonly secret?: unknown;
   readonly file?: unknown;
-  /** How the field with the path is called. */
+  /** Name of the option or field that holds the path, for error messages. */
   readonly name: string;
 }
 
 function secretSources(draft: CommandDraft, environment: Environment, file: ConfigDocument): SecretSource[] {
   return [
     { secret: draft.document['secret'], file: draft.secretFile, name: '--secret-file' },
-    // An empty variable is how a unit file says that there is none.
+    // A systemd unit file unsets the secret by leaving the variable empty.
     {
       secret: environment[SECRET_VARIABLE] === '' ? undefined : environment[SECRET_VARIABLE],
       name: SECRET_VARIABLE,
@@ -82,13 +84,13 @@ function secretSources(draft: CommandDraft, environment: Environment, file: Conf
   ];
 }
 
-/** The first that has one: command line, environment, file. */
+/** Returns the secret from the first source that has one: command line, environment, then file. */
 function findSecret(problems: ConfigProblems, sources: readonly SecretSource[], read: ReadFile): unknown {
   const source = sources.find(({ secret, file }) => (secret ?? file ?? undefined) !== undefined);
   if (source === undefined) return undefined;
   const { secret, file, name } = source;
   if (file === undefined || file === null) {
-    // Not shown, unlike other values: a number may be the secret all the same.
+    // Unlike other values, this one is not printed: a number may still be the secret.
     if (typeof secret !== 'string') problems.add('secret', 'it is no text', 'Write it in quotes.');
     return typeof secret === 'string' ? secret : undefined;
   }
@@ -98,7 +100,7 @@ function findSecret(problems: ConfigProblems, sources: readonly SecretSource[], 
     problems.add(name, `${showValue(file)} is no path`, 'Write the path of the file with the secret.');
     return undefined;
   }
-  // Editors end a file with a line end.
+  // Strip the trailing newline that editors add.
   return readNamedFile(problems, name, file, read)?.trim();
 }
 
@@ -111,8 +113,9 @@ function freezeDeep<T>(value: T): T {
 }
 
 /**
- * @param argv without the names of Node and of the program
- * @throws SIP_CONFIG_INVALID with one line for each problem
+ * Parses and validates the engine's configuration.
+ * @param argv Arguments without the Node executable and script name.
+ * @throws SIP_CONFIG_INVALID with one line per problem.
  */
 export function parseEngineArguments(
   argv: readonly string[],
@@ -123,15 +126,15 @@ export function parseEngineArguments(
   const draft = parseCommandLine(argv, problems);
   const command = draft.end(CONTROL_DEFAULTS);
   const file = draft.configFile === undefined ? {} : readConfigFile(problems, draft.configFile, readFile);
-  // Whatever is missing may be in the file that could not be read.
+  // Stop here: fields that appear to be missing may be in the unreadable file.
   if (file === undefined) throw problems.toError();
   const before = problems.count;
   const secret = findSecret(problems, secretSources(draft, environment, file), readFile);
   const isSecretBroken = problems.count > before && secret === undefined;
-  const document = { ...mergeDocuments(file, command), secret: isSecretBroken ? 'unread' : secret };
+  const document = { ...mergeConfigs(file, command), secret: isSecretBroken ? 'unread' : secret };
   problems.useOrigins(draft.origins);
   const config = readSection(problems, '', document, (section) => {
-    // Read above: it is known, that is all.
+    // Already read above; this only marks the field as known.
     section.value('secretFile');
     return readEngineConfig(section);
   });

@@ -1,4 +1,4 @@
-/** The fields that say where the engine listens, and the rules between them. */
+/** Reads and cross-checks the fields that define where the engine listens. */
 import { isSameHost } from '../message/ip-address.js';
 import { findHostPort, findListen, SIP_PROTOCOLS, splitProtocol } from './address-texts.js';
 import { labelAddresses } from './address-labels.js';
@@ -17,7 +17,7 @@ import type { ControlListen, HostPort, ServiceAddress, SipListen, SipTls } from 
 const PORT = { min: 0, max: 65_535, unit: 'port' } as const;
 const DEFAULT_CONTROL: ControlListen = { address: '127.0.0.1', port: 9022 };
 
-/** An item that may be written as a text or as an object. */
+/** A list item, written either as a string or as an object. */
 type Item = string | ConfigSection;
 
 function readItems<T>(
@@ -39,7 +39,7 @@ function readControl(item: ConfigSection): ControlListen {
   };
 }
 
-/** A text `tls:...` uses the files of the SIP side. */
+/** The `tls:...` string form reuses the SIP key and certificate. */
 function findControl(text: string, tls: SipTls | undefined): ControlListen | 'needsTls' | undefined {
   const { protocol, rest } = splitProtocol(text, ['tcp', 'tls']) ?? { protocol: 'tcp', rest: text };
   const at: HostPort | undefined = findHostPort(rest);

@@ -1,4 +1,4 @@
-/** The document of options and file -> EngineConfig, field by field, with the defaults of docs/sip-engine.md. */
+/** Builds the `EngineConfig` from the merged options and file, applying the defaults in docs/sip-engine.md. */
 import { DIGEST_ALGORITHMS, isDigestAlgorithm } from '../digest/digest-response.js';
 import type { SipUri } from '../message/sip-uri.js';
 import { DEFAULT_TRANSACTION_SETTINGS } from '../transaction/transaction-step.js';
@@ -33,10 +33,10 @@ import {
 } from './engine-config.js';
 import { readControls, readListens, readServiceAddresses } from './read-addresses.js';
 
-/** RFC 4028 5: an interval below is refused by everybody. */
+/** Absolute minimum session interval (RFC 4028 5). */
 const MIN_SE_LEAST = 90;
 const COUNT_MAX = 10_000_000;
-/** What UDP over IPv4 carries. */
+/** Maximum UDP payload over IPv4. */
 const DATAGRAM_BYTES_MAX = 65_507;
 
 function readHostPort(section: ConfigSection, name: string): HostPort | undefined {

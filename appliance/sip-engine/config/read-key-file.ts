@@ -1,10 +1,11 @@
-/** Keys that both nodes share, each in a file of its own. */
+/** Reads key files that both nodes share. */
 import { readFileSync } from 'node:fs';
 import { sipErrors } from '../errors.js';
 
 /**
- * @param field of the configuration, for the sentence
- * @throws SIP_BAD_KEY
+ * Reads a binary key of at least `bytesMin` bytes.
+ * @param field Configuration field, for the error message.
+ * @throws SIP_BAD_KEY if the file is unreadable or too short.
  */
 export function readKeyFile(file: string, field: string, bytesMin: number): Buffer {
   let key: Buffer;

@@ -1,20 +1,22 @@
 /**
- * Where the engine keeps what its partner needs to go on with its calls (continuity.md, rules 12 to 14). A record is
- * one JSON text under a key, of the service address that it belongs to.
+ * Storage for the state that the partner needs to take over this engine's calls (continuity.md, rules 12 to 14). A
+ * record is a JSON string stored by service address and key.
  *
- * Writing never throws and never waits for a store that is ill: a call is never lost because its copy could not be
- * written. What could not be written is written again as a whole when the store is back (`onReset`).
+ * Writes never throw and never wait for an unhealthy store, so a replication failure cannot lose a call. When the store
+ * recovers, all records are written again (`onReset`).
  */
 
 /**
- * `ack`: the partner holds everything that was put before. `alone`: it is not known to, for there is no partner now,
- * or it was too slow.
+ * `ack`: the partner has stored all earlier writes. `alone`: there is no such confirmation, because the partner is
+ * absent or too slow.
  */
 export type HeldOutcome = 'ack' | 'alone';
 
 /**
- * `paired`: the partner acknowledges. `alone`: this node's store takes records, nobody acknowledges them in time.
- * `away`: this node's own store does not answer. Only while paired does `whenHeld` wait.
+ * Replication state. `whenHeld` waits only in `paired`.
+ * - `paired`: the partner acknowledges writes.
+ * - `alone`: the local store accepts writes, but they are not acknowledged in time.
+ * - `away`: the local store does not respond.
  */
 export type ContinuityState = 'paired' | 'alone' | 'away';
 
@@ -25,27 +27,33 @@ export interface StoredRecord {
 
 export interface ContinuityPort {
   /**
-   * Writes or replaces a record. The store passes only through states in which everything is there that was put
-   * before the newest record in it; of several changes of one record it may see only the last.
+   * Writes or replaces a record. Writes are ordered: if the store has a record, it also has everything put before it.
+   * Consecutive changes to one record may be coalesced.
    */
   put(addressId: string, key: string, record: string): void;
   remove(addressId: string, key: string): void;
   /**
-   * Resolves when the partner holds all that was put before this call, or after `deadlineMs`, or at once when there
-   * is known to be no partner. Never rejects.
+   * Resolves when the partner has stored all earlier writes or after `deadlineMs`. Resolves immediately if the partner
+   * is known to be absent. Never rejects.
    */
   whenHeld(deadlineMs: number): Promise<HeldOutcome>;
-  /** The partner's records of an address, from the local replica. @throws OperatingError when it cannot be read */
+  /**
+   * Reads the partner's records for an address from the local replica.
+   * @throws OperatingError if the store cannot be read.
+   */
   readPartner(addressId: string): Promise<readonly StoredRecord[]>;
-  /** The records that this node wrote, for an engine that has been restarted. @throws OperatingError likewise */
+  /**
+   * Reads the records that this node wrote, for use after an engine restart.
+   * @throws OperatingError if the store cannot be read.
+   */
   readOwn(addressId: string): Promise<readonly StoredRecord[]>;
   /**
-   * Called when the store has lost what was put. The listener puts every record again before it returns: a record of
-   * an address changed here that is not among them was removed meanwhile, and is removed from the store, so that no
-   * ended call comes to life at a takeover.
+   * Registers a listener for when the store has lost writes. The listener must put every record again before it
+   * returns. For addresses that this engine has written to, records that are not put again are deleted, so that a
+   * takeover cannot revive an ended call.
    */
   onReset(listener: () => void): void;
   state(): ContinuityState;
-  /** Called at each change of `state`: `alone` and `away` are alarms. */
+  /** Registers a listener for changes of `state`. `alone` and `away` raise alarms. */
   onState(listener: (state: ContinuityState) => void): void;
 }

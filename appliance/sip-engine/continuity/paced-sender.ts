@@ -1,24 +1,24 @@
 /**
- * Sends after a takeover, paced (continuity.md, rule 17): a thousand re-INVITEs in one burst would overrun the buffers
- * of phones and LAN, and delay the calls that ring now. The most urgent job goes first, of equally urgent ones the
- * oldest; in any span of `spanMs` no more than `jobsMax` go.
+ * Rate-limits the requests sent after a takeover (continuity.md, rule 17). A burst of a thousand re-INVITEs would
+ * overrun phone and LAN buffers and delay the calls that are ringing. Jobs run by priority, then by age, and at most
+ * `jobsMax` run in any window of `spanMs`.
  *
- * Jobs added within one turn are ordered among each other before the first one goes. Never: run a job twice, or stop
- * because one failed.
+ * Jobs added in the same event-loop turn are sorted before the first one runs. A job never runs twice, and a failing
+ * job does not stop the others.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 
 export interface PacedJob {
-  /** The lower, the sooner. */
+  /** Lower values run first. */
   readonly priority: number;
-  /** When that began which it is about: the start of a call, say. The lower, the sooner. */
+  /** Start time of the job's subject, such as a call. Within a priority, lower values run first. */
   readonly bornMs: number;
   readonly run: () => void;
 }
 
 export interface PacedSenderOptions {
   readonly clock: Clock;
-  /** A job threw; it counts as run. */
+  /** Called when a job throws. The job is not retried. */
   readonly onError: (error: unknown) => void;
   /** Default 10. */
   readonly jobsMax?: number;
@@ -31,9 +31,9 @@ export class PacedSender {
   readonly #onError: (error: unknown) => void;
   readonly #jobsMax: number;
   readonly #spanMs: number;
-  /** The next one last. */
+  /** Sorted so that the next job is last. */
   readonly #waiting: PacedJob[] = [];
-  /** When the last `jobsMax` jobs ran, the oldest first: it says when the next one may. */
+  /** Run times of the last `jobsMax` jobs, oldest first. The oldest determines when the next job may run. */
   readonly #ranMs: number[] = [];
   #timer: Timer | undefined;
 
@@ -45,16 +45,16 @@ export class PacedSender {
     this.#spanMs = spanMs;
   }
 
-  /** Jobs that have not run. */
+  /** Number of queued jobs. */
   get length(): number {
     return this.#waiting.length;
   }
 
-  /** @returns cancels the job; without effect once it has run */
+  /** @returns A function that cancels the job. It has no effect once the job has run. */
   add(job: PacedJob): () => void {
-    // A copy: the same job may be added twice, and each is cancelled by itself.
+    // Copy the job, so that the same object can be added twice and cancelled separately.
     const own = { ...job };
-    this.#waiting.splice(this.#placeOf(own), 0, own);
+    this.#waiting.splice(this.#insertionIndex(own), 0, own);
     this.#timer ??= this.#clock.schedule(this.#delayMs(), () => {
       this.#runDue();
     });
@@ -64,7 +64,7 @@ export class PacedSender {
     };
   }
 
-  /** Forgets all that has not run: the address is no longer ours, say. */
+  /** Discards all queued jobs, for example when this node loses the address. */
   clear(): void {
     this.#waiting.length = 0;
     this.#timer?.cancel();
@@ -75,7 +75,7 @@ export class PacedSender {
     this.#timer = undefined;
     while (this.#waiting.length > 0 && this.#delayMs() === 0) this.#runNext();
     if (this.#waiting.length === 0) return;
-    // A job may have added another, and so have set the timer.
+    // A job may have added another one and thereby already set the timer.
     this.#timer ??= this.#clock.schedule(this.#delayMs(), () => {
       this.#runDue();
     });
@@ -92,15 +92,15 @@ export class PacedSender {
     }
   }
 
-  /** Until the next job may run. */
+  /** Time until the next job may run. */
   #delayMs(): number {
     const [oldestMs] = this.#ranMs;
     if (oldestMs === undefined || this.#ranMs.length < this.#jobsMax) return 0;
     return Math.max(0, oldestMs + this.#spanMs - this.#clock.monotonicMs());
   }
 
-  /** In front of (so run after) all that are as urgent and as old. */
-  #placeOf(job: PacedJob): number {
+  /** Finds the insertion index. A job runs after existing jobs of the same priority and age. */
+  #insertionIndex(job: PacedJob): number {
     let low = 0;
     let high = this.#waiting.length;
     while (low < high) {

@@ -1,9 +1,9 @@
 /**
- * Writes what the partner needs, as it changes (continuity.md rules 12 to 14). Without a continuity port nothing is
- * written and nothing waits.
+ * Writes snapshots for the partner whenever state changes (continuity.md rules 12 to 14). Without a continuity port,
+ * nothing is written and nothing waits.
  *
- * Keys: `d/` a dialog, `t/` a transaction of an INVITE, `b/` a binding. Each node writes under the service address
- * the thing belongs to.
+ * Key prefixes: `d/` for dialogs, `t/` for INVITE transactions, `b/` for bindings. Each record is stored under the
+ * service address it belongs to.
  */
 import type { Dialog } from '../dialog/dialog.js';
 import { writeDialogSnapshot, type UnacknowledgedSuccess } from '../dialog/dialog-snapshot.js';
@@ -11,15 +11,15 @@ import type { SipFlow } from '../transport/sip-flow.js';
 import type { TransactionRecord } from '../transaction/transaction-record.js';
 import type { ContinuityPort } from './continuity-port.js';
 
-/** An INVITE under way, or its final response; with what the transaction layer does not know of it. */
+/** A pending INVITE or its final response, plus the engine state that the transaction layer does not hold. */
 export interface InviteSnapshot {
   readonly v: number;
   readonly gen: number;
   readonly record: TransactionRecord;
   readonly flow: SipFlow;
-  /** How applications name it. */
+  /** The ID by which applications refer to the transaction. */
   readonly transactionId: string;
-  /** To tag that responses to it carry; empty for an INVITE of ours. */
+  /** To tag of our responses. Empty for an outgoing INVITE. */
   readonly localTag: string;
   readonly appTags: readonly string[];
 }
@@ -41,9 +41,9 @@ export function dialogKey(dialog: Pick<Dialog, 'callId' | 'localTag' | 'remoteTa
 
 export interface PublisherOptions {
   readonly port: ContinuityPort | undefined;
-  /** How long a 2xx waits for the partner. */
+  /** How long a 2xx waits for the partner's acknowledgement. */
   readonly heldMs: number;
-  /** How long a 100 waits. */
+  /** How long a 100 Trying waits for the partner's acknowledgement. */
   readonly tryingHeldMs: number;
 }
 
@@ -75,7 +75,7 @@ export class SnapshotPublisher {
     return this.#generations.get(addressId) ?? 0;
   }
 
-  /** @returns false when a higher one is known: the caller is behind the times (continuity.md rule 2) */
+  /** @returns false if a higher generation is already known, so the given one is stale (continuity.md rule 2). */
   raiseGeneration(addressId: string, generation: number): boolean {
     if (generation < this.generationOf(addressId)) return false;
     this.#generations.set(addressId, generation);
@@ -115,22 +115,25 @@ export class SnapshotPublisher {
     this.#port?.remove(addressId, `b/${contact}`);
   }
 
-  /** A record that was written before this process. */
+  /** Removes a record by its key, such as one written by a previous process. */
   remove(addressId: string, key: string): void {
     this.#port?.remove(addressId, key);
   }
 
-  /** What is written stays as it is, whatever becomes of it here: somebody else goes on with it. */
+  /** Stops publishing. Existing records are left unchanged for the engine that takes over. */
   close(): void {
     this.#port = undefined;
   }
 
-  /** Runs `then` when the partner holds all that was put, at the latest after the time for a 2xx; at once without. */
+  /**
+   * Runs `then` once the partner has stored all writes, or after `heldMs` at the latest. Runs it immediately if
+   * replication is off.
+   */
   beforeSuccess(then: () => void): void {
     this.#whenHeld(this.#options.heldMs, then);
   }
 
-  /** The same before a 100, which stops the caller from asking again. */
+  /** Like `beforeSuccess`, for a 100 Trying, which stops the caller's retransmissions. */
   beforeTrying(then: () => void): void {
     this.#whenHeld(this.#options.tryingHeldMs, then);
   }

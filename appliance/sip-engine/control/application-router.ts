@@ -1,81 +1,84 @@
 /**
- * Which application gets a new request, and which one a transaction or dialog belongs to. Memory only, no I/O.
+ * Routes new requests to applications and tracks which application owns each transaction and dialog. Performs no I/O.
  *
- * Invariant: a dialog outlives its application. drachtio-server answers 481 for every dialog whose connection is
- * gone; here the dialog becomes an orphan and belongs, when the next message for it comes, to a connection with the
- * same tags (the restarted application, or its twin on this node).
+ * Invariant: a dialog outlives its application. drachtio-server responds 481 for every dialog whose connection has
+ * closed. Here the dialog becomes an orphan, and its next message assigns it to a connection with the same tags (the
+ * restarted application, or another instance on this node).
  */
 
-/** What has to be known of a connection. */
+/** The router's view of an application connection. */
 export interface Application {
   readonly id: string;
   readonly tags: readonly string[];
   hasRoute(verb: string): boolean;
 }
 
-/** What a new request needs: an application that routed its method and, if one is named, has the tag. */
-export interface Wanted {
-  /** The method in lower case, or a call record event. */
+/** Selects an application for a new request: it must have a route for the verb and, if a tag is given, that tag. */
+export interface RouteCriteria {
+  /** The SIP method in lower case, or a CDR event. */
   readonly verb: string;
   readonly tag?: string;
 }
 
-/** What the SIP side answers when nobody is there for a request. */
-export function refusalStatus(wanted: Wanted): 480 | 503 {
+/** Returns the SIP status to send when no application can take a request. */
+export function noApplicationStatus(wanted: RouteCriteria): 480 | 503 {
   return wanted.tag === undefined ? 503 : 480;
 }
 
 export interface ApplicationLoss {
-  /** Nobody has answered them yet: give each to `findSuccessor`, now and when a route is added. */
+  /** Unanswered requests. Pass each to `findSuccessor`, now and whenever a route is added. */
   readonly pendingRequests: readonly string[];
-  /** Answered halfway or not to be repeated; the router has forgotten them. */
+  /** Transactions that are partly answered or cannot be redelivered. The router has removed them. */
   readonly lostTransactions: readonly string[];
-  /** They go on; see `findDialogOwner`. */
+  /** Dialogs that continue without an owner; see `findDialogOwner`. */
   readonly orphanedDialogs: readonly string[];
 }
 
-interface Seat<A> {
+interface Slot<A> {
   readonly application: A;
-  /** Grows with every connection; the round robin goes by it, so that who comes and goes skips nobody. */
+  /**
+   * Connection sequence number. The round robin uses it so that connects and disconnects do not cause an application to
+   * be skipped.
+   */
   readonly number: number;
 }
 
 interface Transaction {
-  /** undefined: waits for a successor. */
+  /** Undefined while the transaction waits for a successor. */
   ownerId: string | undefined;
-  /** While the request may still be given to somebody else. */
-  wanted: Wanted | undefined;
+  /** Set while the request can still be redelivered to another application. */
+  wanted: RouteCriteria | undefined;
 }
 
 interface DialogOwner {
-  /** undefined: an orphan. */
+  /** Undefined for an orphaned dialog. */
   ownerId: string | undefined;
-  /** It only got a message that nobody else was there for, and may not know the dialog. */
+  /** The owner only received a message because the dialog was orphaned, and may not know the dialog. */
   isStandIn?: boolean;
   tags: readonly string[];
 }
 
 export class ApplicationRouter<A extends Application> {
-  readonly #seats = new Map<string, Seat<A>>();
+  readonly #slots = new Map<string, Slot<A>>();
   readonly #transactions = new Map<string, Transaction>();
   readonly #dialogs = new Map<string, DialogOwner>();
-  /** Per kind of request, the seat that had the last turn. */
+  /** Sequence number of the application selected last, per kind of request. */
   readonly #lastTurns = new Map<string, number>();
-  #seatsGiven = 0;
+  #slotCount = 0;
 
   get applications(): readonly A[] {
-    return [...this.#seats.values()].map(({ application }) => application);
+    return [...this.#slots.values()].map(({ application }) => application);
   }
 
-  /** An application has authenticated. */
+  /** Adds an authenticated application. */
   add(application: A): void {
-    this.#seatsGiven += 1;
-    this.#seats.set(application.id, { application, number: this.#seatsGiven });
+    this.#slotCount += 1;
+    this.#slots.set(application.id, { application, number: this.#slotCount });
   }
 
-  /** Its connection is gone. Idempotent. */
+  /** Removes an application whose connection has closed. Idempotent. */
   remove(application: A): ApplicationLoss {
-    this.#seats.delete(application.id);
+    this.#slots.delete(application.id);
     const transactions = [...this.#transactions].filter(([, { ownerId }]) => ownerId === application.id);
     const orphans = [...this.#dialogs].filter(([, { ownerId }]) => ownerId === application.id);
     for (const [, dialog] of orphans) dialog.ownerId = undefined;
@@ -92,8 +95,8 @@ export class ApplicationRouter<A extends Application> {
     };
   }
 
-  /** Whose turn it is; takes that turn. */
-  findApplication(wanted: Wanted): A | undefined {
+  /** Selects the next matching application and advances the round robin. */
+  findApplication(wanted: RouteCriteria): A | undefined {
     const { verb, tag } = wanted;
     return this.#takeTurn(
       tag === undefined ? verb : `${verb}|${tag}`,
@@ -102,15 +105,15 @@ export class ApplicationRouter<A extends Application> {
   }
 
   /**
-   * A transaction belongs to `owner` until `closeTransaction`.
-   * @param owner undefined: it waits for a successor from the start
-   * @param pending given for a request that waits for an answer, mostly an INVITE: it may go to another application
+   * Assigns a transaction to `owner` until `closeTransaction`.
+   * @param owner Undefined if the transaction starts out waiting for a successor.
+   * @param pending Set for an unanswered request, usually an INVITE, that may be redelivered to another application.
    */
-  openTransaction(transactionId: string, owner: A | undefined, pending?: Wanted): void {
+  openTransaction(transactionId: string, owner: A | undefined, pending?: RouteCriteria): void {
     this.#transactions.set(transactionId, { ownerId: owner?.id, wanted: pending });
   }
 
-  /** The application has given a final answer: nobody else shall get the request. */
+  /** Records that the application sent a final response, so the request is no longer redelivered. */
   settleTransaction(transactionId: string): void {
     const transaction = this.#transactions.get(transactionId);
     if (transaction === undefined) return;
@@ -126,7 +129,10 @@ export class ApplicationRouter<A extends Application> {
     return this.#applicationOf(this.#transactions.get(transactionId)?.ownerId);
   }
 
-  /** Gives a pending request whose application is gone to the next one. @returns undefined while there is none */
+  /**
+   * Assigns a pending request without an owner to the next matching application.
+   * @returns The new owner, or undefined if there is none yet.
+   */
   findSuccessor(transactionId: string): A | undefined {
     const transaction = this.#transactions.get(transactionId);
     if (transaction?.wanted === undefined || transaction.ownerId !== undefined) return undefined;
@@ -135,7 +141,10 @@ export class ApplicationRouter<A extends Application> {
     return successor;
   }
 
-  /** Its application has let go of a pending INVITE. @returns false when nobody else may get it */
+  /**
+   * Releases a pending INVITE from its application.
+   * @returns false if the request cannot be redelivered.
+   */
   freeTransaction(transactionId: string): boolean {
     const transaction = this.#transactions.get(transactionId);
     if (transaction?.wanted === undefined) return false;
@@ -143,17 +152,17 @@ export class ApplicationRouter<A extends Application> {
     return true;
   }
 
-  /** Pending requests that have no application, in the order they came. */
+  /** Pending requests without an application, in arrival order. */
   get waitingRequests(): readonly string[] {
     return [...this.#transactions].filter(([, { ownerId }]) => ownerId === undefined).map(([id]) => id);
   }
 
-  /** A dialog that `owner` made or is known to handle. */
+  /** Assigns a dialog to the application that created it or is known to handle it. */
   bindDialog(dialogId: string, owner: A): void {
     this.#dialogs.set(dialogId, { ownerId: owner.id, tags: owner.tags });
   }
 
-  /** A dialog that came from the partner node or out of the store, with the tags its application had. */
+  /** Adds a dialog restored from the partner or the store as an orphan, with the tags of its former application. */
   restoreDialog(dialogId: string, tags: readonly string[]): void {
     this.#dialogs.set(dialogId, { ownerId: undefined, tags });
   }
@@ -163,9 +172,10 @@ export class ApplicationRouter<A extends Application> {
   }
 
   /**
-   * The application asks for it, and gets it also from another one that lives: whoever knows the secret may act on
-   * every dialog (as with drachtio-server), and only applications know which of them handles a call.
-   * @returns false when the dialog is not known
+   * Assigns a dialog to the requesting application, even if its current owner is still connected. As with
+   * drachtio-server, any authenticated application may act on any dialog; only the applications know which of them
+   * handles a call.
+   * @returns false if the dialog is unknown.
    */
   adoptDialog(dialogId: string, application: A): boolean {
     if (!this.#dialogs.has(dialogId)) return false;
@@ -174,8 +184,8 @@ export class ApplicationRouter<A extends Application> {
   }
 
   /**
-   * Who gets the next message of a dialog. An orphan is bound to the first connection that can stand in; as long as
-   * there is none it stays an orphan, and undefined is returned.
+   * Returns the application that receives the dialog's next message. An orphan is assigned to the next connection that
+   * can stand in. If there is none, it stays an orphan and undefined is returned.
    */
   findDialogOwner(dialogId: string): A | undefined {
     const dialog = this.#dialogs.get(dialogId);
@@ -190,20 +200,20 @@ export class ApplicationRouter<A extends Application> {
     return successor;
   }
 
-  /** Whether an application that is there made the dialog, adopted it or has spoken in it. */
+  /** Checks whether a connected application created the dialog, adopted it or has sent a message in it. */
   isHandled(dialogId: string): boolean {
     const dialog = this.#dialogs.get(dialogId);
     return dialog?.isStandIn !== true && this.#applicationOf(dialog?.ownerId) !== undefined;
   }
 
-  /** For the snapshot of a dialog; undefined when it is not known. */
+  /** Returns the tags for a dialog's snapshot, or undefined if the dialog is unknown. */
   findDialogTags(dialogId: string): readonly string[] | undefined {
     return this.#dialogs.get(dialogId)?.tags;
   }
 
   /**
-   * Those that nobody has adopted, or uses as his own.
-   * @param tag empty for the dialogs of applications without tags
+   * Lists the dialogs that no application has adopted or is using.
+   * @param tag Empty selects the dialogs of untagged applications.
    */
   orphansOf(tag: string): readonly string[] {
     const isTheirs = (tags: readonly string[]): boolean =>
@@ -216,28 +226,28 @@ export class ApplicationRouter<A extends Application> {
   }
 
   #applicationOf(id: string | undefined): A | undefined {
-    return id === undefined ? undefined : this.#seats.get(id)?.application;
+    return id === undefined ? undefined : this.#slots.get(id)?.application;
   }
 
-  /** The first fitting seat behind the one that had the last turn, else the first of all. */
+  /** Round robin: picks the first matching application after the one selected last, wrapping around at the end. */
   #takeTurn(kind: string, fits: (application: A) => boolean): A | undefined {
     const last = this.#lastTurns.get(kind) ?? 0;
-    let first: Seat<A> | undefined;
-    for (const seat of this.#seats.values()) {
-      if (!fits(seat.application)) continue;
-      first ??= seat;
-      if (seat.number > last) return this.#noteTurn(kind, seat);
+    let first: Slot<A> | undefined;
+    for (const slot of this.#slots.values()) {
+      if (!fits(slot.application)) continue;
+      first ??= slot;
+      if (slot.number > last) return this.#noteTurn(kind, slot);
     }
     return first === undefined ? undefined : this.#noteTurn(kind, first);
   }
 
-  #noteTurn(kind: string, seat: Seat<A>): A {
-    this.#lastTurns.set(kind, seat.number);
-    return seat.application;
+  #noteTurn(kind: string, slot: Slot<A>): A {
+    this.#lastTurns.set(kind, slot.number);
+    return slot.application;
   }
 }
 
-/** With tags: one that has them all. Without: one that takes calls and has no tags, either. */
+/** A stand-in must have all the dialog's tags. For an untagged dialog it must be untagged too and route INVITEs. */
 function canStandIn(application: Application, tags: readonly string[]): boolean {
   if (tags.length === 0) return application.tags.length === 0 && application.hasRoute('invite');
   return tags.every((tag) => application.tags.includes(tag));

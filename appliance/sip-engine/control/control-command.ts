@@ -1,11 +1,11 @@
 /**
- * What applications say, as typed commands: the first line `id|verb|field|...` and, for some verbs, CRLF and a text.
- * Empty fields count, nothing is escaped. The SIP message stays opaque, except for its first word, which tells a
- * response and a CANCEL from other requests.
+ * Parses application messages into typed commands. A message is the line `id|verb|field|...`, followed for some verbs
+ * by CRLF and a body. Empty fields are significant and nothing is escaped. An embedded SIP message is not parsed,
+ * except for its first word, which distinguishes responses and CANCEL from other requests.
  *
- * Extensions of ours, which drachtio-srf never sends: `adopt`, `dialogs`, `payload` (an application that replaces a
- * dead one), `read`, `take`, `forget` (a dialog that goes to another service address), `elsewhere` (an INVITE that the
- * application cannot serve). Nothing of them is ever sent to an application that did not ask.
+ * Wardline extensions, which drachtio-srf never sends: `adopt`, `dialogs` and `payload` (replacing a crashed
+ * application); `read`, `take` and `forget` (moving a dialog to another service address); `elsewhere` (an INVITE that
+ * the application cannot serve). Extension messages are only ever sent to an application that requested them.
  */
 import { codeAt } from '../message/code-at.js';
 import { isUtf8 } from 'node:buffer';
@@ -16,7 +16,7 @@ import {
   unknownProxyText,
 } from './control-texts.js';
 
-/** Every command carries the id under which the application expects its answer. */
+/** Every command carries an ID that the reply must echo. */
 interface Addressed {
   readonly id: string;
 }
@@ -24,7 +24,7 @@ interface Addressed {
 export interface AuthenticateCommand extends Addressed {
   readonly type: 'authenticate';
   readonly secret: string;
-  /** Without repetitions and empty ones. */
+  /** Deduplicated, with empty tags removed. */
   readonly tags: readonly string[];
 }
 
@@ -51,7 +51,7 @@ export interface SipResponseCommand extends Addressed {
 
 export interface SipCancelCommand extends Addressed {
   readonly type: 'sipCancel';
-  /** Of the INVITE that we sent for the application. */
+  /** The transaction of the INVITE that the engine sent for the application. */
   readonly transactionId: string;
   readonly text: string;
 }
@@ -59,7 +59,7 @@ export interface SipCancelCommand extends Addressed {
 export interface SipInDialogCommand extends Addressed {
   readonly type: 'sipInDialogRequest';
   readonly dialogId: string;
-  /** Also ACK and PRACK; the request-URI may be `sip:placeholder`. */
+  /** The request, which may also be an ACK or PRACK. The Request-URI may be `sip:placeholder`. */
   readonly text: string;
 }
 
@@ -79,7 +79,7 @@ export interface ProxyCommand extends Addressed {
   readonly simultaneous: boolean;
   readonly provisionalTimeoutMs?: number;
   readonly finalTimeoutMs?: number;
-  /** At least one. */
+  /** At least one destination. */
   readonly destinations: readonly string[];
   /** `METHOD first-destination` and the headers to be added. */
   readonly text: string;
@@ -93,16 +93,16 @@ export interface AdoptCommand extends Addressed {
 export interface ListDialogsCommand extends Addressed {
   readonly type: 'dialogs';
   readonly tag: string;
-  /** Service addresses whose dialogs are wanted; empty: all. */
+  /** Service addresses whose dialogs are listed. Empty selects all. */
   readonly homes: readonly string[];
-  /** Method that begins them (INVITE, SUBSCRIBE); empty: any. */
+  /** Method that created the dialogs (INVITE, SUBSCRIBE). Empty selects all. */
   readonly kind: string;
 }
 
 export interface StorePayloadCommand extends Addressed {
   readonly type: 'payload';
   readonly dialogId: string;
-  /** At most DIALOG_PAYLOAD_BYTES_MAX bytes of UTF-8; empty removes what was stored. */
+  /** At most `DIALOG_PAYLOAD_BYTES_MAX` bytes of UTF-8. An empty body deletes the stored payload. */
   readonly body: string;
 }
 
@@ -122,14 +122,17 @@ export interface ForgetDialogCommand extends Addressed {
   readonly dialogId: string;
 }
 
-/** It goes on by its fallback: `elsewhere` now, `serving` unless that is said again in time. */
+/**
+ * Controls the fallback route of an INVITE. `elsewhere` starts the fallback now; `serving` postpones it and must be
+ * repeated before the timeout.
+ */
 export interface FallbackCommand extends Addressed {
   readonly type: 'elsewhere' | 'serving';
-  /** Of an INVITE from the network. */
+  /** The transaction of an incoming INVITE. */
   readonly transactionId: string;
 }
 
-/** Extensions of ours. */
+/** Wardline extensions to the drachtio protocol. */
 export type DialogCommand =
   | AdoptCommand
   | ListDialogsCommand
@@ -138,10 +141,10 @@ export type DialogCommand =
   | TakeDialogCommand
   | ForgetDialogCommand;
 
-/** What concerns the connection alone. */
+/** Commands that the connection handles itself. */
 export type ConnectionCommand = AuthenticateCommand | PingCommand | RouteCommand | RemoveRouteCommand;
 
-/** What the engine's core decides. */
+/** Commands that are passed to the engine core. */
 export type EngineCommand =
   | SipResponseCommand
   | SipCancelCommand
@@ -154,8 +157,8 @@ export type EngineCommand =
 export type ControlCommand = ConnectionCommand | EngineCommand;
 
 /**
- * A payload that is no command. `outcome` NO ends the connection, as in drachtio-server; NOK refuses this command
- * only. The message is for the application, word by word.
+ * Thrown for a payload that is not a valid command. Outcome NO closes the connection, as in drachtio-server; NOK
+ * rejects only this command. The message is sent to the application verbatim.
  */
 export class ControlParseError extends Error {
   override readonly name = 'ControlParseError';
@@ -170,22 +173,22 @@ export class ControlParseError extends Error {
 }
 
 export const DIALOG_PAYLOAD_BYTES_MAX = 16 * 1024;
-/** A UUID has 36 characters; the id is echoed and therefore must not grow. */
+/** A UUID has 36 characters. The ID is echoed in replies, so its length is bounded. */
 const ID_CHARACTERS_MAX = 128;
 const NAME_CHARACTERS_MAX = 128;
 const TAGS_MAX = 32;
 const DESTINATIONS_MAX = 64;
-/** A day; no transaction lives longer, and the product stays a safe number. */
+/** One day. No transaction lives longer, and the value in milliseconds remains a safe integer. */
 const TIMEOUT_MS_MAX = 86_400_000;
 
 interface Message {
   readonly id: string;
-  /** What follows the verb. */
+  /** The fields after the verb. */
   readonly fields: readonly string[];
   readonly text: string;
 }
 
-function refuse(message: Message, problem: string): never {
+function rejectCommand(message: Message, problem: string): never {
   throw new ControlParseError(message.id, 'NOK', problem);
 }
 
@@ -210,11 +213,11 @@ function parseAuthenticate(message: Message): AuthenticateCommand {
 
 function verbOf(message: Message): string {
   const verb = (message.fields[0] ?? '').toLowerCase();
-  if (verb === '' || verb.length > NAME_CHARACTERS_MAX) refuse(message, 'a route needs one method');
+  if (verb === '' || verb.length > NAME_CHARACTERS_MAX) rejectCommand(message, 'a route needs one method');
   return verb;
 }
 
-/** The start line's first word; methods are case-sensitive (RFC 3261 7.1). */
+/** Returns the first word of the start line. Methods are case-sensitive (RFC 3261 7.1). */
 function firstWord(text: string): string {
   const lineEnd = text.indexOf('\r\n');
   const line = lineEnd < 0 ? text : text.slice(0, lineEnd);
@@ -223,49 +226,49 @@ function firstWord(text: string): string {
 }
 
 /**
- * Which of the two ids is filled tells what it is about: a transaction (answer or cancel it), a dialog, or neither
- * (something new). An id of a transaction beside a dialog's counts for CANCEL only, and for responses.
+ * The ID that is present determines the command: a transaction ID (response or CANCEL), a dialog ID (in-dialog request)
+ * or neither (new request). If both are present, the transaction ID is used only for responses and CANCEL.
  */
 function parseSip(message: Message): ControlCommand {
   const { id, text } = message;
   const [transactionId = '', dialogId = '', nextHopUri = ''] = message.fields;
   const word = firstWord(text);
-  if (word === '') refuse(message, invalidRequestUriText(''));
+  if (word === '') rejectCommand(message, invalidRequestUriText(''));
   if (word === 'SIP/2.0') {
-    if (transactionId === '') refuse(message, CONTROL_TEXTS.unknownTransaction);
+    if (transactionId === '') rejectCommand(message, CONTROL_TEXTS.unknownTransaction);
     return { type: 'sipResponse', id, transactionId, text };
   }
   if (word === 'CANCEL') {
-    if (transactionId === '') refuse(message, unknownCancelText(''));
+    if (transactionId === '') rejectCommand(message, unknownCancelText(''));
     return { type: 'sipCancel', id, transactionId, text };
   }
   if (dialogId !== '') return { type: 'sipInDialogRequest', id, dialogId, text };
-  if (transactionId !== '') refuse(message, 'only a response or a CANCEL can name a transaction');
+  if (transactionId !== '') rejectCommand(message, 'only a response or a CANCEL can name a transaction');
   return { type: 'sipNewRequest', id, text, ...(nextHopUri === '' ? {} : { nextHopUri }) };
 }
 
-/** `2s` or `1500ms`; empty is undefined. */
+/** Parses `2s` or `1500ms`. Returns undefined for an empty string. */
 function parseTimeoutMs(message: Message, text: string): number | undefined {
   if (text === '') return undefined;
   const unitMs = text.endsWith('ms') ? 1 : text.endsWith('s') ? 1000 : 0;
   const digits = text.slice(0, unitMs === 1 ? -2 : -1);
   const value = unitMs > 0 && /^[0-9]{1,8}$/.test(digits) ? Number(digits) : NaN;
   if (!(value * unitMs <= TIMEOUT_MS_MAX))
-    refuse(message, `no timeout like 2s or 1500ms: ${text.slice(0, 40)}`);
+    rejectCommand(message, `no timeout like 2s or 1500ms: ${text.slice(0, 40)}`);
   return value * unitMs;
 }
 
 function parseDestinations(message: Message, fields: readonly string[]): readonly string[] {
   const isGood = fields.length > 0 && fields.length <= DESTINATIONS_MAX && !fields.includes('');
   if (!isGood)
-    refuse(message, `proxy needs 1 to ${String(DESTINATIONS_MAX)} destinations, none of them empty`);
+    rejectCommand(message, `proxy needs 1 to ${String(DESTINATIONS_MAX)} destinations, none of them empty`);
   return fields;
 }
 
 function parseProxy(message: Message): ProxyCommand {
   const [transactionId = '', remain, full, follow, forking, provisional = '', final = '', ...rest] =
     message.fields;
-  if (transactionId === '') refuse(message, unknownProxyText(''));
+  if (transactionId === '') rejectCommand(message, unknownProxyText(''));
   const provisionalTimeoutMs = parseTimeoutMs(message, provisional);
   const finalTimeoutMs = parseTimeoutMs(message, final);
   return {
@@ -285,7 +288,7 @@ function parseProxy(message: Message): ProxyCommand {
 
 function dialogIdOf(message: Message): string {
   const dialogId = message.fields[0] ?? '';
-  if (dialogId === '') refuse(message, CONTROL_TEXTS.unknownDialogToAdopt);
+  if (dialogId === '') rejectCommand(message, CONTROL_TEXTS.unknownDialogToAdopt);
   return dialogId;
 }
 
@@ -297,7 +300,7 @@ function parseListDialogs(message: Message): ListDialogsCommand {
 function parsePayload(message: Message): StorePayloadCommand {
   const dialogId = dialogIdOf(message);
   if (Buffer.byteLength(message.text, 'utf8') > DIALOG_PAYLOAD_BYTES_MAX) {
-    refuse(message, `the payload of a dialog has at most ${String(DIALOG_PAYLOAD_BYTES_MAX)} bytes`);
+    rejectCommand(message, `the payload of a dialog has at most ${String(DIALOG_PAYLOAD_BYTES_MAX)} bytes`);
   }
   return { type: 'payload', id: message.id, dialogId, body: message.text };
 }
@@ -320,8 +323,9 @@ const PARSERS = new Map<string, (message: Message) => ControlCommand>([
 ]);
 
 /**
- * @param payload one frame without its length
- * @throws ControlParseError and nothing else
+ * Parses one message from an application.
+ * @param payload One frame without its length prefix.
+ * @throws ControlParseError for any invalid input; no other error is thrown.
  */
 export function parseControlCommand(payload: Uint8Array): ControlCommand {
   const whole = Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength).toString('utf8');
@@ -333,7 +337,7 @@ export function parseControlCommand(payload: Uint8Array): ControlCommand {
   }
   const parse = PARSERS.get(verb);
   if (parse === undefined) throw new ControlParseError(id, 'NO', CONTROL_TEXTS.unknownVerb);
-  // Decoding would silently put other characters into somebody's message.
+  // Decoding invalid UTF-8 would silently replace characters in the SIP message.
   if (!isUtf8(payload)) throw new ControlParseError(id, 'NOK', 'the message is not UTF-8');
   return parse({ id, fields, text: lineEnd < 0 ? '' : whole.slice(lineEnd + 2) });
 }

@@ -1,9 +1,9 @@
 /**
- * Runs the session of one application over one socket, TCP or TLS, whoever opened it. Decides nothing: what bytes
- * and deadlines mean is in control-session-state.ts.
+ * Runs one application's session over an inbound or outbound TCP or TLS socket. This file only performs I/O; the
+ * protocol logic is in control-session-state.ts.
  *
- * Invariant: one connection never waits for another, and never holds more than `outgoingBytesMax` for a reader that
- * does not read; beyond that the connection is destroyed, and its calls belong to whoever stands in.
+ * Invariant: a connection never blocks another, and never buffers more than `outgoingBytesMax` for a peer that is not
+ * reading. Beyond that limit the connection is destroyed and its calls pass to a stand-in application.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { Socket } from 'node:net';
@@ -33,28 +33,35 @@ import {
 } from './control-session-state.js';
 
 /**
- * - taken: it is on its way; the peer may still die before it reads it
- * - queueFull: not taken, the connection has been destroyed
- * - notServing: not taken, the application is not there any more
+ * Result of sending a message to an application.
+ * - taken: queued for sending; the peer may still crash before reading it
+ * - queueFull: not sent, and the connection has been destroyed
+ * - notServing: not sent, because the application is no longer connected
  */
 export type SendOutcome = 'taken' | 'queueFull' | 'notServing';
 
-/** Called synchronously, never before the connection is complete. What one of them throws is logged, not thrown. */
+/**
+ * Handlers are called synchronously, and never before the connection is fully constructed. Their exceptions are logged
+ * and not rethrown.
+ */
 export interface ControlConnectionHandlers {
-  /** The secret was right. An outbound connection gets its waiting request now. */
+  /** The application sent the correct secret. An outbound connection can now be given its waiting request. */
   readonly onAuthenticated?: (connection: ControlConnection) => void;
-  /** Authenticated and with its first route. */
+  /** The application is authenticated and has added its first route. */
   readonly onApplicationReady?: (connection: ControlConnection) => void;
-  /** Every route, the first one included (after onApplicationReady). Waiting requests of this verb can be given. */
+  /**
+   * Called for every route, including the first (after `onApplicationReady`). Waiting requests for this verb can now be
+   * delivered.
+   */
   readonly onRouteAdded?: (connection: ControlConnection, verb: string) => void;
   readonly onCommand: (connection: ControlConnection, command: EngineCommand) => void;
-  /** Once for every onAuthenticated. */
+  /** Called once for every `onAuthenticated`. */
   readonly onApplicationGone: (connection: ControlConnection, reason: GoneReason) => void;
 }
 
 export interface ControlConnectionOptions {
   readonly socket: Socket;
-  /** outbound: we called the application, which then serves one request. */
+  /** `outbound` means that the engine connected to the application, which then serves one request. */
   readonly origin: 'inbound' | 'outbound';
   readonly secret: string;
   readonly greeting: () => ControlGreeting;
@@ -64,25 +71,25 @@ export interface ControlConnectionOptions {
   readonly log: Log;
   /** Default OUTGOING_BYTES_MAX. */
   readonly outgoingBytesMax?: number;
-  /** The last call; nothing comes from this connection any more. */
+  /** The final callback. No further events follow from this connection. */
   readonly onClosed?: (connection: ControlConnection, reason: GoneReason) => void;
 }
 
-/** Some thousand messages: a second of the heaviest load that one application was measured to bear. */
+/** Room for a few thousand messages: one second of the highest load measured for a single application. */
 export const OUTGOING_BYTES_MAX = 8 * 1024 * 1024;
-/** The secret and the tags fit; a stranger needs no more room. */
-export const STRANGER_PAYLOAD_BYTES_MAX = 8 * 1024;
-/** As in drachtio-server. With the probes' interval of 1 s, a machine that is gone is noticed after some 11 s. */
+/** Payload limit before authentication. It is enough for the secret and the tags. */
+export const UNAUTHENTICATED_PAYLOAD_BYTES_MAX = 8 * 1024;
+/** Same as drachtio-server. With a probe interval of 1 s, an unreachable host is detected after about 11 s. */
 const KEEP_ALIVE_IDLE_MS = 1000;
 
-/** Compares in a time that tells nothing of the secret, its length included. */
+/** Compares in constant time, revealing neither the secret nor its length. */
 function isSameSecret(one: string, other: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(one), digest(other));
 }
 
 export class ControlConnection implements Application {
-  /** Of this process only; never reused. */
+  /** Local to this process and never reused. */
   readonly id: string;
   readonly origin: 'inbound' | 'outbound';
   readonly remoteAddress: string;
@@ -110,7 +117,7 @@ export class ControlConnection implements Application {
     this.#log = childLog(log, { connection: this.id, remote });
     this.#decoder = new FrameDecoder((payload) => {
       this.#onPayload(payload);
-    }, STRANGER_PAYLOAD_BYTES_MAX);
+    }, UNAUTHENTICATED_PAYLOAD_BYTES_MAX);
     const first = firstSessionStep();
     this.#state = first.state;
     this.#apply(first);
@@ -133,28 +140,28 @@ export class ControlConnection implements Application {
     return this.#state.routes.includes(verb);
   }
 
-  /** Bytes that the peer has not taken yet. */
+  /** Bytes queued for sending to the peer. */
   get outgoingBytes(): number {
     return this.#socket.writableLength;
   }
 
-  /** A fresh id for a message of ours. */
+  /** Returns a new ID for an outgoing message. */
   newMessageId(): string {
     return uuidV4(this.#options.rng);
   }
 
-  /** Never waits and never throws. */
+  /** Sends a message to the application. Never blocks and never throws. */
   send(reply: ControlReply): SendOutcome {
     if (this.#state.name !== 'Serving') return 'notServing';
     return this.#write(reply) ? 'taken' : 'queueFull';
   }
 
-  /** What was sent before still goes out. Idempotent. */
+  /** Closes the connection after flushing queued messages. Idempotent. */
   close(): void {
     this.#dispatch({ type: 'closeAsked' });
   }
 
-  /** For a process that ends, and for a stranger who has to make room. */
+  /** Closes the connection immediately. Used at shutdown and to evict an unauthenticated connection. */
   destroy(): void {
     this.#dispatch({ type: 'closeAsked' });
     this.#socket.destroy();
@@ -167,7 +174,7 @@ export class ControlConnection implements Application {
     socket.on('data', (chunk: Buffer) => {
       this.#onData(chunk);
     });
-    // 'close' follows; without a listener it would end the process.
+    // 'close' follows. An 'error' event without a listener would crash the process.
     socket.on('error', (error) => {
       this.#log.debug({ err: error }, 'control connection broke');
     });
@@ -177,7 +184,7 @@ export class ControlConnection implements Application {
     socket.on('close', () => {
       this.#dispatch({ type: 'socketClosed' });
     });
-    // The peer may have gone between accept and here; 'close' was then emitted to nobody.
+    // The peer may have disconnected since accept, in which case 'close' fired before the listener was attached.
     if (socket.destroyed) this.#dispatch({ type: 'socketClosed' });
   }
 
@@ -204,7 +211,10 @@ export class ControlConnection implements Application {
     }
   }
 
-  /** One event after the other: an effect may cause the next event (a queue that is full), but not overtake. */
+  /**
+   * Processes events strictly in order. An event raised by an effect (such as a full queue) is queued behind the
+   * current one.
+   */
   #dispatch(event: SessionEvent): void {
     this.#events.push(event);
     if (this.#isRunning) return;
@@ -287,7 +297,7 @@ export class ControlConnection implements Application {
     this.#announce('onRouteAdded', (handlers) => handlers.onRouteAdded?.(this, verb));
   }
 
-  /** An application that waits for its answer gets one, also when we have made a mistake. */
+  /** Passes a command to the engine. If the handler throws, the application still gets a reply (NOK). */
   #deliver(command: EngineCommand): void {
     const isDone = this.#announce('onCommand', (handlers) => {
       handlers.onCommand(this, command);
@@ -297,7 +307,7 @@ export class ControlConnection implements Application {
     this.#write(writeNok(ids, 'Server error: the command failed; see the log of the engine'));
   }
 
-  /** The one place where foreign code runs: what it throws must end neither the session nor the process. */
+  /** The only place that calls handlers. An exception must not end the session or the process. */
   #announce(handler: string, call: (handlers: ControlConnectionHandlers) => void): boolean {
     try {
       call(this.#options.handlers);
@@ -315,7 +325,7 @@ export class ControlConnection implements Application {
     });
   }
 
-  /** @returns false when the queue is full */
+  /** @returns false if the queue is full. */
   #write(reply: ControlReply): boolean {
     if (!this.#socket.writable) return true;
     const frame = encodeFrame(reply);
@@ -325,12 +335,12 @@ export class ControlConnection implements Application {
       return false;
     }
     this.#corkForTurn();
-    // What does not fit into one call goes at once: the queue is what the peer has not taken.
+    // Flush as soon as the write buffer is full, so that the queue length reflects only what the peer has not read.
     if (!this.#socket.write(frame)) this.#socket.uncork();
     return true;
   }
 
-  /** An application is often told several things in a row: one system call for it, and one turn there, take them all. */
+  /** Batches the messages of one event-loop turn into one system call, which the application also reads in one turn. */
   #corkForTurn(): void {
     if (this.#socket.writableCorked > 0) return;
     this.#socket.cork();

@@ -1,6 +1,6 @@
 /**
- * Outbound mode: the engine calls an application that listens, one connection per request. The application still
- * speaks first and authenticates itself; whoever answers at that address without the secret gets nothing.
+ * Outbound mode: the engine opens one connection per request to a listening application. The application still speaks
+ * first and authenticates; a peer without the secret receives nothing.
  */
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
@@ -9,16 +9,16 @@ import type { ControlConnection } from './control-connection.js';
 import type { GoneReason } from './control-session-state.js';
 
 export type DialFailure =
-  /** Nobody listens there, or TLS failed. */
+  /** The connection or the TLS handshake failed. */
   | 'unreachable'
   | 'tooSlow'
   | 'notAuthenticated'
-  /** We have too many connections. */
+  /** The connection limit has been reached. */
   | 'tooMany'
-  /** The engine ends. */
+  /** The engine is shutting down. */
   | 'closing';
 
-/** The request that waits is answered 480, as in drachtio-server. */
+/** An outbound connection failed. The waiting request is rejected with 480, as in drachtio-server. */
 export class ControlDialError extends Error {
   override readonly name = 'ControlDialError';
   readonly failure: DialFailure;
@@ -31,16 +31,16 @@ export class ControlDialError extends Error {
 }
 
 export interface DialOptions {
-  /** Certificates are verified unless it says otherwise; give `ca` for the site's own. */
+  /** Certificates are verified unless disabled here. Set `ca` to trust the site's own CA. */
   readonly tls?: Pick<ConnectionOptions, 'ca' | 'servername' | 'rejectUnauthorized' | 'key' | 'cert'>;
-  /** For connection, handshake and authentication together; default DIAL_MS_MAX. */
+  /** Total timeout for connecting, the handshake and authentication. Defaults to `DIAL_TIMEOUT_MS`. */
   readonly deadlineMs?: number;
 }
 
-/** A caller hears nothing meanwhile. */
-export const DIAL_MS_MAX = 4000;
+/** Kept short because the caller hears nothing in the meantime. */
+export const DIAL_TIMEOUT_MS = 4000;
 
-export interface DialWatch {
+export interface DialListeners {
   readonly onAuthenticated: (connection: ControlConnection) => void;
   readonly onClosed: (connection: ControlConnection, reason: GoneReason) => void;
 }
@@ -51,8 +51,8 @@ export interface DialContext extends DialOptions {
   readonly clock: Clock;
   readonly isAllowed: () => boolean;
   readonly closing: AbortSignal;
-  /** Makes a session of the connected socket. */
-  readonly adopt: (socket: Socket, watch: DialWatch) => ControlConnection;
+  /** Creates a session on the connected socket. */
+  readonly adopt: (socket: Socket, watch: DialListeners) => ControlConnection;
 }
 
 function openSocket({ host, port, tls }: DialContext, onConnected: () => void): Socket {
@@ -61,7 +61,7 @@ function openSocket({ host, port, tls }: DialContext, onConnected: () => void): 
     : connectTls({ ...tls, host, port, minVersion: 'TLSv1.2' }, onConnected);
 }
 
-/** One attempt: it ends once, in one of two ways, and leaves nothing behind. */
+/** One connection attempt. It resolves or rejects exactly once and then removes its timer and abort listener. */
 class Dial {
   readonly #context: DialContext;
   readonly #resolve: (connection: ControlConnection) => void;
@@ -84,7 +84,7 @@ class Dial {
     this.#socket.on('error', (error) => {
       this.#fail('unreachable', error);
     });
-    this.#timer = context.clock.schedule(context.deadlineMs ?? DIAL_MS_MAX, () => {
+    this.#timer = context.clock.schedule(context.deadlineMs ?? DIAL_TIMEOUT_MS, () => {
       this.#fail('tooSlow');
     });
     context.closing.addEventListener('abort', this.#onClosing);
@@ -94,7 +94,7 @@ class Dial {
     this.#fail('closing');
   };
 
-  /** The session has listeners of its own from here on. */
+  /** Hands the socket to a session, which attaches its own listeners. */
   #adopt(): void {
     this.#context.adopt(this.#socket, {
       onAuthenticated: (connection) => {
@@ -112,7 +112,7 @@ class Dial {
     this.#reject(new ControlDialError(this.#context.host, this.#context.port, failure, cause));
   }
 
-  /** @returns false when it had ended before */
+  /** @returns false if the attempt had already ended. */
   #end(): boolean {
     if (this.#isDone) return false;
     this.#isDone = true;
@@ -126,12 +126,15 @@ function begin(context: DialContext, ...ends: [(one: ControlConnection) => void,
   try {
     new Dial(context, ...ends);
   } catch (error) {
-    // A port above 65535 or a key that is none; the address may come out of somebody's configuration.
+    // A port above 65535 or an invalid key throws synchronously, and the address may come from external configuration.
     ends[1](new ControlDialError(context.host, context.port, 'unreachable', error));
   }
 }
 
-/** @throws ControlDialError */
+/**
+ * Connects to an application and resolves once it has authenticated.
+ * @throws ControlDialError
+ */
 export function dialApplication(context: DialContext): Promise<ControlConnection> {
   const { host, port, closing } = context;
   return new Promise((resolve, reject) => {

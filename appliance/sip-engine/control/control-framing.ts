@@ -1,12 +1,12 @@
 /**
- * Frames of the control connection: `<len>#<payload>`, where `len` is the decimal count of UTF-8 bytes of the payload.
+ * Framing of the control connection: `<len>#<payload>`, where `len` is the payload length in UTF-8 bytes, in decimal.
  *
- * TCP may cut a frame anywhere, also inside a character, and may join several. Hence the decoder counts bytes and
- * hands out bytes; only a whole payload is ever decoded as text. What is held back is one payload at most, in one
- * buffer of exactly the announced size: a sender that drips single bytes costs no more than one that does not.
+ * TCP may split a frame anywhere, even inside a character, and may join several frames. The decoder therefore works on
+ * bytes, and only complete payloads are decoded as text. It holds at most one payload, in a buffer of exactly the
+ * announced size, so a sender that trickles single bytes uses no extra memory.
  */
 
-/** What drachtio-server accepts from applications; a sixth digit closes the connection there as well. */
+/** Same limit as drachtio-server, which also closes the connection on a sixth digit. */
 export const LENGTH_DIGITS_MAX = 5;
 export const PAYLOAD_BYTES_MAX = 99_999;
 
@@ -15,23 +15,23 @@ const DIGIT_ZERO = 0x30;
 const DIGIT_NINE = 0x39;
 
 export type FrameViolation =
-  /** Something else than digits before `#`, or `#` without any. */
+  /** A non-digit before `#`, or `#` without digits. */
   | 'lengthNotDecimal'
   | 'lengthTooLong'
-  /** No message is empty; drachtio-srf itself throws on this length. */
+  /** No message is empty. drachtio-srf also throws on a zero length. */
   | 'lengthZero'
-  /** Within the digits, but above what this connection may send now. */
+  /** The length is well-formed but exceeds the connection's current limit. */
   | 'payloadTooLong';
 
-/** A payload: text, or a first line and a message that is already bytes. */
+/** An outgoing payload: a control line, optionally followed by a SIP message. */
 export interface ControlReply {
-  /** Fields separated by `|`, without line break. */
+  /** Fields separated by `|`, without a line break. */
   readonly line: string;
   /** The SIP message that follows the line, as it was on the wire. */
   readonly sip?: string | Uint8Array;
 }
 
-/** One frame, ready to be written. There is no limit in this direction. */
+/** Encodes one frame. Outgoing frames have no size limit. */
 export function encodeFrame(reply: ControlReply): Buffer {
   const { line, sip = '' } = reply;
   const text = reply.sip === undefined ? line : `${line}\r\n`;
@@ -45,7 +45,10 @@ export function encodeFrame(reply: ControlReply): Buffer {
   return frame;
 }
 
-/** Cuts a stream of bytes into payloads. After a violation it takes nothing more: the stream has lost its frame. */
+/**
+ * Splits a byte stream into payloads. After a violation it ignores all further input, because the frame boundaries are
+ * lost.
+ */
 export class FrameDecoder {
   readonly #onPayload: (payload: Buffer) => void;
   #payloadBytesMax: number;
@@ -53,31 +56,33 @@ export class FrameDecoder {
   #isStopped = false;
   #digits = 0;
   #length = 0;
-  /** The payload that is being collected; undefined while its length is being read. */
+  /** The partial payload. Undefined while the length prefix is being read. */
   #payload: Buffer | undefined;
   #filled = 0;
 
   /**
-   * @param onPayload called within `push`, once per whole payload, in order; the buffer is the callee's
-   * @param payloadBytesMax see `allowPayloads`
+   * @param onPayload Called from `push` once per complete payload, in order. The callee owns the buffer.
+   * @param payloadBytesMax Initial payload limit; see `allowPayloads`.
    */
   constructor(onPayload: (payload: Buffer) => void, payloadBytesMax = PAYLOAD_BYTES_MAX) {
     this.#onPayload = onPayload;
     this.#payloadBytesMax = payloadBytesMax;
   }
 
-  /** From the next frame on, payloads may have this many bytes: strangers get less room than applications. */
+  /**
+   * Sets the payload limit from the next frame on. Unauthenticated connections have a lower limit than applications.
+   */
   allowPayloads(bytesMax: number): void {
     this.#payloadBytesMax = bytesMax;
   }
 
-  /** Nothing more is handed out, also not of the chunk that is being taken apart. */
+  /** Stops emitting payloads, including the rest of the current chunk. */
   stop(): void {
     this.#isStopped = true;
     this.#payload = undefined;
   }
 
-  /** @returns why the connection has to be closed; what came before has been handed out */
+  /** @returns The violation that requires closing the connection, if any. Payloads before it have been emitted. */
   push(chunk: Uint8Array): FrameViolation | undefined {
     let offset = 0;
     while (offset < chunk.length && this.#violation === undefined && !this.#isStopped) {
@@ -86,7 +91,7 @@ export class FrameDecoder {
     return this.#violation;
   }
 
-  /** Takes one byte of the length. */
+  /** Consumes one byte of the length prefix. */
   #readLength(chunk: Uint8Array, offset: number): number {
     const byte = chunk[offset] ?? 0;
     if (byte === HASH && this.#digits > 0) this.#beginPayload();

@@ -1,16 +1,18 @@
 /**
- * What the engine says to applications, field by field as drachtio-server does; drachtio-srf finds everything by its
- * position, so that a field that is empty must still be there. Pure: ids and times are given.
+ * Formats messages to applications with the same fields as drachtio-server. drachtio-srf reads fields by position, so
+ * empty fields must be present. Pure: IDs and times are passed in.
  *
- * Nothing is escaped on this wire, hence a Call-ID or a reason with `|` or a line break in it, which only a hostile
- * peer sends, would shift all fields behind it. Every field passes `toWireField`, and dialog ids are made by
- * `controlDialogId`, so that what is sent, what comes back and what is stored are one text.
+ * The protocol has no escaping, so a hostile Call-ID or reason phrase containing `|` or a line break would shift all
+ * later fields. Every field passes through `toWireField`, and dialog IDs come from `controlDialogId`, so the ID that is
+ * sent, received back and stored is always the same string.
  */
 import { codeAt } from '../message/code-at.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { ControlReply } from './control-framing.js';
 
-/** Random (version 4) UUID, RFC 9562 5.4. Use a strong Rng: transaction ids are handles to calls. */
+/**
+ * Returns a random (version 4) UUID (RFC 9562 5.4). Use a cryptographic `Rng`: transaction IDs grant control of calls.
+ */
 export function uuidV4(rng: Rng): string {
   const bytes = Buffer.from(rng.bytes(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
@@ -20,7 +22,7 @@ export function uuidV4(rng: Rng): string {
   return `${first}-${second}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 
-/** The same text with `|` and control characters percent-encoded; applying it twice changes nothing more. */
+/** Percent-encodes `|` and control characters. Idempotent. */
 export function toWireField(text: string): string {
   let clean = '';
   let start = 0;
@@ -34,8 +36,9 @@ export function toWireField(text: string): string {
 }
 
 /**
- * Any node can compute it, nothing has to be allocated; drachtio-srf relies on the format.
- * @param uacTag From tag of the side that sent the INVITE or SUBSCRIBE: the remote tag when we are UAS, ours as UAC
+ * Builds the dialog ID that applications use. It is deterministic, so any node can compute it. drachtio-srf relies on
+ * the format.
+ * @param uacTag From tag of the side that sent the INVITE or SUBSCRIBE: the remote tag as UAS, the local tag as UAC.
  */
 export function controlDialogId(callId: string, uacTag: string): string {
   return `${toWireField(callId)};from-tag=${toWireField(uacTag)}`;
@@ -47,7 +50,10 @@ function two(number: number): string {
   return number < 10 ? `0${String(number)}` : String(number);
 }
 
-/** @param wallMs ms since 1970, fractions are microseconds @returns HH:MM:SS.uuuuuu in UTC */
+/**
+ * Formats a time as HH:MM:SS.uuuuuu in UTC.
+ * @param wallMs Milliseconds since 1970. The fraction supplies the microseconds.
+ */
 export function wireTime(wallMs: number): string {
   const wholeMs = Math.floor(wallMs);
   const microseconds = (wholeMs % 1000) * 1000 + Math.floor((wallMs - wholeMs) * 1000);
@@ -56,16 +62,16 @@ export function wireTime(wallMs: number): string {
   return `${two(hour)}:${two(minute)}:${two(seconds % 60)}.${String(microseconds).padStart(6, '0')}`;
 }
 
-/** Where and when a message was on the wire. */
+/** Where and when a message was sent or received. */
 export interface WireMeta {
   readonly source: 'network' | 'application';
   readonly bytes: number;
-  /** Empty for an ACK to a UAS and for echoed non-INVITE responses; unknown while DNS is pending. */
+  /** Empty for an ACK to a UAS and for echoed non-INVITE responses. `unknown` while DNS resolution is pending. */
   readonly protocol: 'udp' | 'tcp' | 'tls' | 'unknown' | '';
-  /** Remote for what was received and for echoed responses, local for echoed requests. */
+  /** The remote address for received messages and echoed responses; the local address for echoed requests. */
   readonly address: string;
   readonly port: number;
-  /** Wall clock, ms. */
+  /** Wall-clock time in milliseconds. */
   readonly atMs: number;
 }
 
@@ -85,13 +91,13 @@ function metaFields(meta: WireMeta): string[] {
 export interface NewRequestNotice {
   readonly meta: WireMeta;
   readonly transactionId: string;
-  /** The address it arrived at; becomes `req.receivedOn`. */
+  /** The local address that received the request. drachtio-srf exposes it as `req.receivedOn`. */
   readonly localAddress: string;
   readonly localPort: number;
   readonly sip: SipText;
 }
 
-/** A new request from the network (13 fields, the dialog and the session token empty). */
+/** Formats a new request from the network (13 fields; the dialog ID and session token are empty). */
 export function writeNewRequest(messageId: string, notice: NewRequestNotice): ControlReply {
   const { meta, transactionId, localAddress, localPort, sip } = notice;
   const place = [localAddress, String(localPort), ''];
@@ -101,18 +107,20 @@ export function writeNewRequest(messageId: string, notice: NewRequestNotice): Co
 export interface DialogNotice {
   readonly meta: WireMeta;
   readonly transactionId: string;
-  /** Empty for a response outside of any dialog and for the CANCEL of an INVITE nobody has answered. */
+  /** Empty for an out-of-dialog response and for the CANCEL of an unanswered INVITE. */
   readonly dialogId: string;
   readonly sip: SipText;
 }
 
-/** An in-dialog request, CANCEL, ACK or PRACK from the network, or a response to a request of the application. */
+/** Formats an incoming in-dialog request, CANCEL, ACK or PRACK, or a response to the application's request. */
 export function writeDialogMessage(messageId: string, notice: DialogNotice): ControlReply {
   const { meta, transactionId, dialogId, sip } = notice;
   return { line: line(messageId, 'sip', ...metaFields(meta), transactionId, dialogId, ''), sip };
 }
 
-/** The engine itself ended the dialog; `sip` is the BYE it sent, whose Reason the application reads. */
+/**
+ * Reports that the engine itself ended the dialog. `sip` is the BYE it sent; the application reads its Reason header.
+ */
 export function writeUnsolicitedBye(
   messageId: string,
   notice: Omit<DialogNotice, 'transactionId'>,
@@ -121,7 +129,7 @@ export function writeUnsolicitedBye(
   return writeDialogMessage(messageId, { ...notice, meta, transactionId: 'unsolicited' });
 }
 
-/** Who is answered: `messageId` is ours, `requestId` the one the application gave its command. */
+/** IDs of a reply: `messageId` is the engine's own, and `requestId` is the ID of the application's command. */
 export interface AnswerIds {
   readonly messageId: string;
   readonly requestId: string;
@@ -131,7 +139,7 @@ function answer(ids: AnswerIds, outcome: 'OK' | 'NO' | 'NOK', fields: readonly s
   return line(ids.messageId, 'response', ids.requestId, outcome, ...fields);
 }
 
-/** To `route`, `remove_route`, `payload`, `forget`; `ping` has the field `pong`. */
+/** Success reply to `route`, `remove_route`, `payload` and `forget`. The reply to `ping` adds the field `pong`. */
 export function writeOk(ids: AnswerIds, ...fields: readonly string[]): ControlReply {
   return { line: answer(ids, 'OK', fields) };
 }
@@ -140,21 +148,24 @@ export function writePong(ids: AnswerIds): ControlReply {
   return writeOk(ids, 'pong');
 }
 
-/** The connection itself is refused; it is closed after this. */
+/** Rejects the connection, which is then closed. */
 export function writeNo(ids: AnswerIds, text: string): ControlReply {
   return { line: answer(ids, 'NO', [text]) };
 }
 
-/** One command failed. @param text the wording is part of the protocol where drachtio-srf looks at it */
+/**
+ * Rejects one command.
+ * @param text The error text. Where drachtio-srf matches on it, the wording is part of the protocol.
+ */
 export function writeNok(ids: AnswerIds, text: string): ControlReply {
   return { line: answer(ids, 'NOK', [text]) };
 }
 
 export interface ControlGreeting {
-  /** `proto/ip:port` as seen from outside. */
+  /** External endpoints, as `proto/ip:port`. */
   readonly hostports: readonly string[];
   readonly localHostports: readonly string[];
-  /** vN.N.N, at least v0.8.2, or drachtio-srf sends no pings. */
+  /** vN.N.N. drachtio-srf sends pings only to v0.8.2 or later. */
   readonly version: string;
 }
 
@@ -165,24 +176,24 @@ export function writeAuthenticated(ids: AnswerIds, greeting: ControlGreeting): C
 
 export interface RequestEcho {
   readonly meta: WireMeta;
-  /** A CANCEL has one of its own, under which nothing ever arrives. */
+  /** A CANCEL gets its own ID, under which no response is ever delivered. */
   readonly transactionId: string;
-  /** Exactly as put on the wire: tags, CSeq, Call-ID and Contact are taken from it. */
+  /** The message exactly as sent. drachtio-srf takes the tags, CSeq, Call-ID and Contact from it. */
   readonly sip: SipText;
 }
 
-/** A request of the application (also ACK, PRACK, CANCEL) has been sent. */
+/** Confirms that the application's request (including ACK, PRACK and CANCEL) was sent. */
 export function writeRequestEcho(ids: AnswerIds, echo: RequestEcho): ControlReply {
   const { meta, transactionId, sip } = echo;
   return { line: answer(ids, 'OK', [...metaFields(meta), transactionId, 'Msg sent:', '']), sip };
 }
 
 export interface ResponseEcho extends RequestEcho {
-  /** Empty for a BYE's answer and for requests that make no dialog. */
+  /** Empty for the response to a BYE and for requests that do not create a dialog. */
   readonly dialogId: string;
 }
 
-/** A response of the application has been sent. */
+/** Confirms that the application's response was sent. */
 export function writeResponseEcho(ids: AnswerIds, echo: ResponseEcho): ControlReply {
   const { meta, transactionId, dialogId, sip } = echo;
   return {
@@ -191,7 +202,7 @@ export function writeResponseEcho(ids: AnswerIds, echo: ResponseEcho): ControlRe
   };
 }
 
-/** One final response that came from downstream; `writeProxyDone` follows after the last one. */
+/** Reports one final response from downstream. `writeProxyDone` follows the last one. */
 export function writeProxyResponse(ids: AnswerIds, meta: WireMeta, sip: SipText): ControlReply {
   return { line: answer(ids, 'OK', [...metaFields(meta), '', '', 'continue']), sip };
 }
@@ -200,47 +211,46 @@ export function writeProxyDone(ids: AnswerIds): ControlReply {
   return writeOk(ids, 'done');
 }
 
-export interface CallRecordNotice {
+export interface CdrNotice {
   readonly source: WireMeta['source'];
   readonly atMs: number;
   readonly sip: SipText;
 }
 
-/** `sip` is the INVITE. */
-export function writeCdrAttempt(messageId: string, notice: CallRecordNotice): ControlReply {
+/** Formats a `cdr:attempt` event. `sip` is the INVITE. */
+export function writeCdrAttempt(messageId: string, notice: CdrNotice): ControlReply {
   return { line: line(messageId, 'cdr:attempt', notice.source, wireTime(notice.atMs)), sip: notice.sip };
 }
 
-export type CallRecordRole = 'uac' | 'uas' | 'proxy-uac' | 'proxy-uas';
+export type CdrRole = 'uac' | 'uas' | 'proxy-uac' | 'proxy-uas';
 
-/** `sip` is the 200. */
-export function writeCdrStart(
-  messageId: string,
-  notice: CallRecordNotice,
-  role: CallRecordRole,
-): ControlReply {
+/** Formats a `cdr:start` event. `sip` is the 200 response. */
+export function writeCdrStart(messageId: string, notice: CdrNotice, role: CdrRole): ControlReply {
   return { line: line(messageId, 'cdr:start', notice.source, wireTime(notice.atMs), role), sip: notice.sip };
 }
 
 /**
- * `sip` is the BYE, the final response, or the INVITE when that was cancelled.
- * @param reason call-rejected, call-canceled, normal-release, session-expired, ...
+ * Formats a `cdr:stop` event. `sip` is the BYE, the final response, or the INVITE if it was cancelled.
+ * @param reason For example call-rejected, call-canceled, normal-release or session-expired.
  */
-export function writeCdrStop(messageId: string, notice: CallRecordNotice, reason: string): ControlReply {
+export function writeCdrStop(messageId: string, notice: CdrNotice, reason: string): ControlReply {
   return { line: line(messageId, 'cdr:stop', notice.source, wireTime(notice.atMs), reason), sip: notice.sip };
 }
 
-/** JSON in one field: `|` can only stand inside a string, where an escape means the same. */
+/** Encodes JSON as one field. `|` can only occur inside a JSON string, where its escape is equivalent. */
 function jsonField(value: unknown): string {
   return ((JSON.stringify(value) as string | undefined) ?? 'null').replaceAll('|', '\\u007c');
 }
 
-/** To `adopt` and `take`: what the application needs to rebuild the dialog. To `read`: what the engine needs. */
+/**
+ * Reply to `adopt` and `take` (the data an application needs to rebuild the dialog) and to `read` (the data an engine
+ * needs).
+ */
 export function writeAdopted(ids: AnswerIds, snapshot: unknown): ControlReply {
   return writeOk(ids, jsonField(snapshot));
 }
 
-/** To `dialogs`: the dialogs of that tag that nobody owns. */
+/** Reply to `dialogs`: the orphaned dialogs with the requested tag. */
 export function writeDialogList(ids: AnswerIds, dialogIds: readonly string[]): ControlReply {
   return writeOk(ids, jsonField(dialogIds));
 }

@@ -1,8 +1,9 @@
 /**
- * Where applications connect, and where the engine connects to applications that listen (outbound mode).
+ * Accepts connections from applications, and connects to listening applications in outbound mode.
  *
- * Opens nothing by itself: `open` is called when all SIP ports are bound, so that the first application already gets
- * the complete list of them. Everybody else on the network is a stranger with 5 s, 8 kB and no memory to fill.
+ * The server does not listen until `open` is called, which happens after all SIP ports are bound so that the first
+ * application receives the complete list. An unauthenticated connection is limited to 5 s and 8 kB and cannot exhaust
+ * memory.
  */
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
@@ -16,34 +17,37 @@ import {
   type ControlConnectionOptions,
 } from './control-connection.js';
 import type { ControlGreeting } from './control-reply.js';
-import { AUTHENTICATE_MS_MAX, type GoneReason } from './control-session-state.js';
+import { AUTHENTICATE_TIMEOUT_MS, type GoneReason } from './control-session-state.js';
 
 export interface ControlTls {
-  /** PEM. */
+  /** Private key in PEM format. */
   readonly key: string | Buffer;
-  /** PEM, with its chain. */
+  /** Certificate with its chain, in PEM format. */
   readonly cert: string | Buffer;
 }
 
 export interface ControlEndpoint {
   readonly host: string;
-  /** 0: any free one. */
+  /** 0 selects any free port. */
   readonly port: number;
   readonly tls?: ControlTls;
 }
 
 export interface ControlLimits {
-  /** Of all connections, both directions. */
+  /** Limit on inbound and outbound connections together. */
   readonly connectionsMax: number;
-  /** When one more comes, the oldest stranger goes: an honest application is none for a few milliseconds only. */
-  readonly strangersMax: number;
+  /**
+   * Limit on unauthenticated connections. At the limit the oldest is evicted; a real application authenticates within
+   * milliseconds.
+   */
+  readonly unauthenticatedMax: number;
   readonly outgoingBytesMax?: number;
 }
 
 export interface ControlServerOptions {
-  /** @see open: an empty one is refused */
+  /** Must not be empty. */
   readonly secret: string;
-  /** Asked at every authentication: SIP ports may have come meanwhile. */
+  /** Called at every authentication, because SIP ports may have been added since the last one. */
   readonly greeting: () => ControlGreeting;
   readonly handlers: ControlConnectionHandlers;
   readonly clock: Clock;
@@ -55,18 +59,18 @@ export interface ControlServerOptions {
 export interface ControlServerStatus {
   readonly applications: number;
   readonly strangers: number;
-  /** Since the start: turned away because there were too many, by reason how connections ended. */
+  /** Counters since start-up: connections rejected because of a limit, and (`gone`) closed connections by reason. */
   readonly refused: number;
   readonly gone: Readonly<Partial<Record<GoneReason, number>>>;
 }
 
-const LIMITS: ControlLimits = { connectionsMax: 512, strangersMax: 32 };
-/** For applications to read what was sent last. */
+const LIMITS: ControlLimits = { connectionsMax: 512, unauthenticatedMax: 32 };
+/** Time at shutdown for applications to read the last messages. */
 const CLOSE_MS = 1500;
 
 interface Listener {
   readonly server: Server | TlsServer;
-  /** Below TLS, hence also those whose handshake is not over. */
+  /** Raw TCP sockets, including those still in the TLS handshake. */
   readonly sockets: Set<Socket>;
 }
 
@@ -74,7 +78,7 @@ export class ControlServer {
   readonly #options: ControlServerOptions;
   readonly #limits: ControlLimits;
   readonly #listeners: Listener[] = [];
-  /** In the order they came. */
+  /** In connection order. */
   readonly #connections = new Set<ControlConnection>();
   readonly #gone: Partial<Record<GoneReason, number>> = {};
   readonly #onDrained: (() => void)[] = [];
@@ -82,14 +86,14 @@ export class ControlServer {
   #refused = 0;
   readonly #closing = new AbortController();
 
-  /** @throws RangeError for an empty secret: everybody would be an application */
+  /** @throws RangeError if the secret is empty, since any client could then authenticate. */
   constructor(options: ControlServerOptions) {
     if (options.secret === '') throw new RangeError('the control port needs a secret');
     this.#options = options;
     this.#limits = options.limits ?? LIMITS;
   }
 
-  /** Authenticated, in the order they connected. */
+  /** Authenticated connections, in connection order. */
   get applications(): readonly ControlConnection[] {
     return [...this.#connections].filter(({ state }) => state === 'Serving');
   }
@@ -97,16 +101,16 @@ export class ControlServer {
   status(): ControlServerStatus {
     return {
       applications: this.applications.length,
-      strangers: this.#strangers().length,
+      strangers: this.#unauthenticated().length,
       refused: this.#refused,
       gone: { ...this.#gone },
     };
   }
 
   /**
-   * Listens on one more address.
-   * @returns the address, with the port that was chosen
-   * @throws the system's error (EADDRINUSE, EACCES), or OpenSSL's for a bad key
+   * Listens on an additional endpoint.
+   * @returns The bound address, including the chosen port.
+   * @throws The system error (EADDRINUSE, EACCES), or the OpenSSL error for an invalid key.
    */
   async open(endpoint: ControlEndpoint): Promise<AddressInfo> {
     if (this.#closing.signal.aborted) throw new Error('the control server is closed');
@@ -126,7 +130,10 @@ export class ControlServer {
     return server.address() as AddressInfo;
   }
 
-  /** New connections get the new certificate, old ones stay. @throws OpenSSL's error; the old one is still used */
+  /**
+   * Uses a new certificate for new connections. Existing connections are unaffected.
+   * @throws The OpenSSL error, in which case the old certificate stays in use.
+   */
   replaceCertificate(tls: ControlTls): void {
     for (const { server } of this.#listeners) {
       if ('setSecureContext' in server) server.setSecureContext({ ...tls });
@@ -134,8 +141,8 @@ export class ControlServer {
   }
 
   /**
-   * Calls an application that listens; it authenticates itself, then gets the request for which it was called.
-   * @returns once it is authenticated; it is then known to the handlers, too
+   * Connects to a listening application, which authenticates and then receives the request.
+   * @returns The connection, once it is authenticated and known to the handlers.
    * @throws ControlDialError
    */
   async connectTo(host: string, port: number, options: DialOptions = {}): Promise<ControlConnection> {
@@ -155,7 +162,7 @@ export class ControlServer {
     }
   }
 
-  /** Nobody is let in any more; applications get what was sent before, then FIN. Idempotent. */
+  /** Stops accepting connections, flushes queued messages to applications and sends FIN. Idempotent. */
   async close(): Promise<void> {
     this.#closing.abort();
     const listeners = this.#listeners.splice(0);
@@ -187,7 +194,10 @@ export class ControlServer {
     const server =
       tls === undefined
         ? createServer(accept)
-        : createTlsServer({ ...tls, minVersion: 'TLSv1.2', handshakeTimeout: AUTHENTICATE_MS_MAX }, accept);
+        : createTlsServer(
+            { ...tls, minVersion: 'TLSv1.2', handshakeTimeout: AUTHENTICATE_TIMEOUT_MS },
+            accept,
+          );
     server.maxConnections = this.#limits.connectionsMax;
     server.on('drop', () => {
       this.#refused += 1;
@@ -203,25 +213,25 @@ export class ControlServer {
     return { server, sockets };
   }
 
-  #strangers(): ControlConnection[] {
+  #unauthenticated(): ControlConnection[] {
     return [...this.#connections].filter(({ state }) => state === 'Unauthenticated');
   }
 
   #accept(socket: Socket): void {
     if (this.#closing.signal.aborted || this.#connections.size >= this.#limits.connectionsMax) {
       this.#refused += 1;
-      // It may be reset before it is closed, and nobody else listens.
+      // The peer may reset the socket before it closes, and it has no other error listener.
       socket.on('error', () => undefined);
       socket.destroy();
       return;
     }
-    this.#makeRoom();
+    this.#evictIfFull();
     this.#adopt(socket, 'inbound');
   }
 
-  #makeRoom(): void {
-    const strangers = this.#strangers().filter(({ origin }) => origin === 'inbound');
-    if (strangers.length < this.#limits.strangersMax) return;
+  #evictIfFull(): void {
+    const strangers = this.#unauthenticated().filter(({ origin }) => origin === 'inbound');
+    if (strangers.length < this.#limits.unauthenticatedMax) return;
     this.#refused += 1;
     strangers[0]?.destroy();
   }

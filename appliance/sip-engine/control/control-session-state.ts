@@ -1,5 +1,5 @@
 /**
- * One control connection, from its first byte to its last, as a pure function.
+ * Pure state machine for the lifetime of one control connection.
  *
  *   Unauthenticated --right secret--> Serving
  *   Unauthenticated --wrong secret, another verb first, broken frame, 5 s over, one side closes--> Ending
@@ -7,11 +7,10 @@
  *   Ending --the socket is closed, or 1 s over--> Gone
  *   Unauthenticated, Serving, Ending --the socket is closed, or the peer does not read--> Gone
  *
- * - Unauthenticated: a stranger. May say `authenticate` and nothing else, for which drachtio-server does not ask
- *   (facts: its secret is not enforced).
- * - Serving: an application. Its commands are carried out or delivered.
- * - Ending: our last words are on their way; what arrives is thrown away unread. The application counts as gone.
- * - Gone: the socket is closed. Nothing leads out of it.
+ * - Unauthenticated: only `authenticate` is accepted. drachtio-server does not require it (its secret is not enforced).
+ * - Serving: an authenticated application. Its commands are executed or delivered.
+ * - Ending: the final messages are being flushed and input is discarded. The application counts as disconnected.
+ * - Gone: the socket is closed. This state is final.
  */
 import type { ControlCommand, EngineCommand, RemoveRouteCommand, RouteCommand } from './control-command.js';
 import { CONTROL_TEXTS } from './control-texts.js';
@@ -25,29 +24,29 @@ export type GoneReason =
   | 'notAuthenticated'
   | 'authenticationTooSlow'
   | 'protocolViolated'
-  /** It did not read what was sent, until its queue was full. */
+  /** The peer stopped reading and its send queue filled up. */
   | 'tooSlow';
 
 export interface SessionState {
   readonly name: SessionStateName;
   readonly tags: readonly string[];
-  /** What the application wants new requests of, in the order it said so, each once. */
+  /** Verbs for which the application wants new requests, in the order added and without duplicates. */
   readonly routes: readonly string[];
-  /** In Ending and Gone. */
+  /** Set in Ending and Gone. */
   readonly reason?: GoneReason;
 }
 
 export type SessionEvent =
-  /** `isSecretRight` is looked at for authenticate only. */
+  /** `isSecretRight` applies only to `authenticate`. */
   | { readonly type: 'command'; readonly command: ControlCommand; readonly isSecretRight: boolean }
-  /** A frame that holds no command. */
+  /** A frame that is not a valid command. */
   | { readonly type: 'refused'; readonly id: string; readonly outcome: 'NO' | 'NOK'; readonly text: string }
   | { readonly type: 'frameViolated' }
-  /** The timer of the state. */
+  /** The current state's timer expired. */
   | { readonly type: 'deadline' }
   | { readonly type: 'queueFull' }
   | { readonly type: 'closeAsked' }
-  /** It will say no more, and need not read what we say: the socket would stay open until it does. */
+  /** The peer half-closed. It may never read our output, so the socket could otherwise stay open indefinitely. */
   | { readonly type: 'peerEnded' }
   | { readonly type: 'socketClosed' };
 
@@ -60,15 +59,15 @@ export type SessionEffect =
       readonly text?: string;
     }
   | { readonly type: 'deliver'; readonly command: EngineCommand }
-  /** It may be given work from now on, and was not before. */
+  /** The application may be given work from now on. */
   | { readonly type: 'announceAuthenticated' }
   | { readonly type: 'announceRoute'; readonly verb: string; readonly isFirst: boolean }
-  /** Exactly once for every announceAuthenticated. */
+  /** Emitted exactly once for every `announceAuthenticated`. */
   | { readonly type: 'announceGone'; readonly reason: GoneReason }
-  /** Replaces a timer that runs. */
+  /** Replaces any running timer. */
   | { readonly type: 'startTimer'; readonly delayMs: number }
   | { readonly type: 'stopTimer' }
-  /** Nothing more is read; what was written goes out, then FIN. */
+  /** Stops reading, flushes queued output and sends FIN. */
   | { readonly type: 'endSocket' }
   | { readonly type: 'destroySocket' };
 
@@ -77,16 +76,16 @@ export interface SessionStep {
   readonly effects: readonly SessionEffect[];
 }
 
-export const AUTHENTICATE_MS_MAX = 5000;
-/** For the last answer to arrive and the peer to close. */
-export const ENDING_MS_MAX = 1000;
-/** drachtio-srf has a route per SIP method and three for call records. */
+export const AUTHENTICATE_TIMEOUT_MS = 5000;
+/** Time for the last reply to arrive and the peer to close. */
+export const ENDING_TIMEOUT_MS = 1000;
+/** drachtio-srf uses one route per SIP method and three for CDRs. */
 export const ROUTES_MAX = 64;
 
 export function firstSessionStep(): SessionStep {
   return {
     state: { name: 'Unauthenticated', tags: [], routes: [] },
-    effects: [{ type: 'startTimer', delayMs: AUTHENTICATE_MS_MAX }],
+    effects: [{ type: 'startTimer', delayMs: AUTHENTICATE_TIMEOUT_MS }],
   };
 }
 
@@ -94,33 +93,37 @@ function stay(state: SessionState, ...effects: SessionEffect[]): SessionStep {
   return { state, effects };
 }
 
-/** Only who has been announced is missed. */
-function farewell(state: SessionState, reason: GoneReason): SessionEffect[] {
+/** Announces the disconnection only if the application was announced as authenticated. */
+function goneEffects(state: SessionState, reason: GoneReason): SessionEffect[] {
   return state.name === 'Serving' ? [{ type: 'announceGone', reason }] : [];
 }
 
-function end(state: SessionState, reason: GoneReason, ...lastWords: SessionEffect[]): SessionStep {
+function end(state: SessionState, reason: GoneReason, ...finalReplies: SessionEffect[]): SessionStep {
   return {
     state: { ...state, name: 'Ending', reason },
     effects: [
-      ...lastWords,
+      ...finalReplies,
       { type: 'endSocket' },
-      { type: 'startTimer', delayMs: ENDING_MS_MAX },
-      ...farewell(state, reason),
+      { type: 'startTimer', delayMs: ENDING_TIMEOUT_MS },
+      ...goneEffects(state, reason),
     ],
   };
 }
 
 function leave(state: SessionState, reason: GoneReason, ...effects: SessionEffect[]): SessionStep {
   const gone = { ...state, name: 'Gone', reason: state.reason ?? reason } as const;
-  return { state: gone, effects: [{ type: 'stopTimer' }, ...effects, ...farewell(state, reason)] };
+  return { state: gone, effects: [{ type: 'stopTimer' }, ...effects, ...goneEffects(state, reason)] };
 }
 
 function answerNo(requestId: string, text: string): SessionEffect {
   return { type: 'answer', requestId, outcome: 'NO', text };
 }
 
-function whenStranger(state: SessionState, command: ControlCommand, isSecretRight: boolean): SessionStep {
+function whenUnauthenticated(
+  state: SessionState,
+  command: ControlCommand,
+  isSecretRight: boolean,
+): SessionStep {
   if (command.type !== 'authenticate') {
     return end(state, 'notAuthenticated', answerNo(command.id, CONTROL_TEXTS.authenticateFirst));
   }
@@ -145,7 +148,7 @@ function whenRouted(state: SessionState, { id, verb }: RouteCommand): SessionSte
   return stay({ ...state, routes: [...state.routes, verb] }, ok, announcement);
 }
 
-/** Only that verb goes; drachtio-server forgets all of them. */
+/** Removes only the given verb. drachtio-server removes all routes. */
 function whenUnrouted(state: SessionState, { id, verb }: RemoveRouteCommand): SessionStep {
   const routes = state.routes.filter((one) => one !== verb);
   return stay({ ...state, routes }, { type: 'answer', requestId: id, outcome: 'OK' });
@@ -153,7 +156,7 @@ function whenUnrouted(state: SessionState, { id, verb }: RemoveRouteCommand): Se
 
 function whenApplication(state: SessionState, command: ControlCommand): SessionStep {
   if (command.type === 'authenticate') {
-    // Other tags would move dialogs that have found their owner; nobody does it.
+    // Changing tags would reassign dialogs that already have an owner, and no client needs it.
     return end(state, 'protocolViolated', answerNo(command.id, CONTROL_TEXTS.authenticatedAlready));
   }
   if (command.type === 'ping') {
@@ -165,8 +168,8 @@ function whenApplication(state: SessionState, command: ControlCommand): SessionS
 }
 
 function whenRefused(state: SessionState, event: Extract<SessionEvent, { type: 'refused' }>): SessionStep {
-  const isStranger = state.name === 'Unauthenticated';
-  if (isStranger) {
+  const isUnauthenticated = state.name === 'Unauthenticated';
+  if (isUnauthenticated) {
     const text = event.outcome === 'NO' ? event.text : CONTROL_TEXTS.authenticateFirst;
     return end(state, 'notAuthenticated', answerNo(event.id, text));
   }
@@ -175,20 +178,20 @@ function whenRefused(state: SessionState, event: Extract<SessionEvent, { type: '
 }
 
 function whenOpen(state: SessionState, event: SessionEvent): SessionStep {
-  const isStranger = state.name === 'Unauthenticated';
+  const isUnauthenticated = state.name === 'Unauthenticated';
   switch (event.type) {
     case 'command':
-      return isStranger
-        ? whenStranger(state, event.command, event.isSecretRight)
+      return isUnauthenticated
+        ? whenUnauthenticated(state, event.command, event.isSecretRight)
         : whenApplication(state, event.command);
     case 'refused':
       return whenRefused(state, event);
     case 'frameViolated':
-      // There is no message to answer; drachtio-server closes without a word, too.
+      // There is no message to reply to. drachtio-server also closes silently.
       return end(state, 'protocolViolated');
     case 'deadline':
-      // Serving has no timer; one that fired just before it was stopped is late.
-      return isStranger ? end(state, 'authenticationTooSlow') : stay(state);
+      // Serving has no timer, so this one fired just before it was stopped.
+      return isUnauthenticated ? end(state, 'authenticationTooSlow') : stay(state);
     case 'queueFull':
       return leave(state, 'tooSlow', { type: 'destroySocket' });
     case 'closeAsked':

@@ -1,6 +1,6 @@
 /**
- * What an HTTP service may decide about a new request, read from its answer `{action, data}` as drachtio-server reads
- * it. Pure. What it says goes into SIP messages: nothing that would break one is accepted.
+ * Parses an HTTP request handler's `{action, data}` response the way drachtio-server does. Pure. The values end up in
+ * SIP messages, so anything that would corrupt a message is rejected.
  */
 import { isIP } from 'node:net';
 import { parseNameAddress } from '../message/name-address.js';
@@ -10,18 +10,18 @@ import { parseSipUri } from '../message/sip-uri.js';
 import { toWireText } from '../message/wire-text.js';
 
 export type RoutingDecision =
-  /** To the applications that routed the method, as without any handler. */
+  /** Deliver to the applications that route the method, as if there were no handler. */
   | { readonly kind: 'applications' }
-  /** Among them, to one with the tag; there is none: 480. */
+  /** Deliver to an application that also has the tag, or respond 480 if there is none. */
   | { readonly kind: 'tag'; readonly tag: string }
-  /** To an application that listens: one connection for this request (outbound mode). */
+  /** Open a connection for this request to a listening application (outbound mode). */
   | { readonly kind: 'connect'; readonly host: string; readonly port: number; readonly isTls: boolean }
   | { readonly kind: 'reject'; readonly status: number; readonly reason?: string }
-  /** 302; each one a value of Contact, as wire text. */
+  /** Respond 302. Each entry is a Contact value, as wire text. */
   | { readonly kind: 'redirect'; readonly contacts: readonly string[] }
   | {
       readonly kind: 'proxy';
-      /** SIP URIs; at least one. */
+      /** At least one SIP URI. */
       readonly destinations: readonly string[];
       readonly recordRoute: boolean;
       readonly followRedirects: boolean;
@@ -30,12 +30,12 @@ export type RoutingDecision =
       readonly finalTimeoutMs: number;
     };
 
-/** What drachtio-server answers when it cannot make sense of an answer, or has none. */
+/** drachtio-server's response when the handler's reply is missing or invalid. */
 export const ROUTING_FAILED: RoutingDecision = Object.freeze({ kind: 'reject', status: 500 });
 
 type Data = Readonly<Record<string, unknown>>;
 
-/** Of drachtio-server, for an application whose port is not said. */
+/** drachtio-server's default port for a listening application. */
 const APPLICATION_PORT = 9021;
 const DESTINATIONS_MAX = 32;
 const [PROVISIONAL_MS, FINAL_MS] = [5000, 60_000];
@@ -50,7 +50,7 @@ function flag(data: Data, name: string, fallback: boolean): boolean {
   return typeof value === 'boolean' ? value : fallback;
 }
 
-/** `5s`, `1500ms`, or seconds alone; anything else is the default, as in drachtio-server. */
+/** Parses `5s`, `1500ms` or a bare number of seconds. Anything else yields the default, as in drachtio-server. */
 function timeoutMs(value: unknown, fallback: number): number {
   if (typeof value !== 'string') return fallback;
   const [unit, factor] = value.endsWith('ms') ? ['ms', 1] : value.endsWith('s') ? ['s', 1000] : ['', 1000];
@@ -58,7 +58,7 @@ function timeoutMs(value: unknown, fallback: number): number {
   return count === undefined || count === 0 ? fallback : count * factor;
 }
 
-/** One text or a list of them; undefined when anything else is among them. */
+/** Accepts a string or a list of strings. Returns undefined for anything else. */
 function findTexts(value: unknown): readonly string[] | undefined {
   const texts: readonly unknown[] = Array.isArray(value) ? value : [value];
   if (texts.length === 0 || texts.length > DESTINATIONS_MAX) return undefined;
@@ -75,7 +75,7 @@ function isReadable(read: () => unknown): boolean {
   }
 }
 
-/** A line end in a reason would begin a header of somebody else's making. */
+/** A line break in a reason phrase would inject a header. */
 function isPhrase(text: string): boolean {
   for (let index = 0; index < text.length; index += 1) if (text.charCodeAt(index) < 0x20) return false;
   return true;
@@ -95,7 +95,7 @@ function findRedirect({ contact }: Data): RoutingDecision | undefined {
   return contacts !== undefined && isGood === true ? { kind: 'redirect', contacts } : undefined;
 }
 
-/** drachtio-server takes `host:port` for a destination, too. */
+/** drachtio-server also accepts `host:port` as a destination. */
 function asUri(text: string): string {
   return /^sips?:/i.test(text) ? text : `sip:${text}`;
 }
@@ -115,7 +115,7 @@ function findProxy(data: Data): RoutingDecision | undefined {
   };
 }
 
-/** `host:port;transport=tls`: what stands behind `sip:` in a URI, read as one. */
+/** Parses `host:port;transport=tls` as a SIP URI without its scheme. */
 function findConnect(text: string): RoutingDecision | undefined {
   const uri = toWireText(asUri(text));
   if (!isReadable(() => parseSipUri(uri))) return undefined;
@@ -141,7 +141,10 @@ const ACTIONS: Readonly<Record<string, (data: Data) => RoutingDecision | undefin
   route: findRoute,
 };
 
-/** @returns undefined for what is no answer that can be followed. Never throws */
+/**
+ * Parses a handler's response body. Never throws.
+ * @returns The decision, or undefined if the response is invalid.
+ */
 export function findRoutingDecision(text: string): RoutingDecision | undefined {
   let answer: unknown;
   try {

@@ -1,18 +1,18 @@
 /**
- * Asks where a new request goes, as drachtio-server does with `<request-handlers>`: an HTTP service by method, or an
- * application that is named in the configuration and called directly.
+ * Decides where a new request goes, like drachtio-server's `<request-handlers>`: it queries the HTTP service configured
+ * for the method, or selects an application that the configuration names directly.
  *
- * Invariant: every request gets a decision within the handler's time, and the service's illness costs memory for
- * `inFlightMax` requests at most.
+ * Invariant: every request gets a decision within the handler's timeout, and an unhealthy service ties up at most
+ * `inFlightMax` requests.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { findDirectApplication } from '../config/config-fields.js';
 import type { RequestHandlerConfig } from '../config/engine-config.js';
 import type { SipMessage } from '../message/sip-message.js';
-import { askHttp } from './http-question.js';
+import { queryHttp } from './http-query.js';
 import { findRoutingDecision, ROUTING_FAILED, type RoutingDecision } from './request-handler-decision.js';
-import { questionBody, questionQuery, type RequestSource } from './request-handler-question.js';
+import { buildHandlerBody, buildHandlerQuery, type RequestSource } from './request-handler-query.js';
 
 export interface RequestHandlerOptions {
   readonly handlers: readonly RequestHandlerConfig[];
@@ -22,7 +22,7 @@ export interface RequestHandlerOptions {
 }
 
 export interface RequestHandlerLimits {
-  /** Questions under way; a request beyond them is answered 503. */
+  /** Limit on concurrent queries. Further requests are rejected with 503. */
   readonly inFlightMax: number;
   readonly connectMs: number;
   readonly answerBytesMax: number;
@@ -30,7 +30,7 @@ export interface RequestHandlerLimits {
 
 export interface RequestHandlerStatus {
   readonly inFlight: number;
-  /** Since the start. */
+  /** Counters since start-up. */
   readonly asked: number;
   readonly failed: number;
   readonly refused: number;
@@ -39,15 +39,15 @@ export interface RequestHandlerStatus {
 const LIMITS: RequestHandlerLimits = { inFlightMax: 200, connectMs: 2000, answerBytesMax: 65_536 };
 const TO_APPLICATIONS: RoutingDecision = { kind: 'applications' };
 const TOO_MANY: RoutingDecision = { kind: 'reject', status: 503 };
-/** The caller has gone; nobody sends it. */
+/** Returned after the caller has cancelled. This response is never sent. */
 const CANCELLED: RoutingDecision = { kind: 'reject', status: 487 };
 
 export class RequestHandler {
   readonly #options: RequestHandlerOptions;
   readonly #limits: RequestHandlerLimits;
   readonly #byMethod: ReadonlyMap<string, RequestHandlerConfig>;
-  /** Those whose last question failed: each illness is logged once, and its end. */
-  readonly #ill = new Set<string>();
+  /** Methods whose last query failed, so that each outage and recovery is logged once. */
+  readonly #unhealthy = new Set<string>();
   #inFlight = 0;
   #asked = 0;
   #failed = 0;
@@ -64,8 +64,8 @@ export class RequestHandler {
   }
 
   /**
-   * Never rejects.
-   * @param signal aborted when the caller has gone (CANCEL)
+   * Returns the routing decision for a request. Never rejects.
+   * @param signal Aborted when the caller cancels the request.
    */
   async decide(request: SipMessage, source: RequestSource, signal: AbortSignal): Promise<RoutingDecision> {
     const handler = this.#byMethod.get(request.method) ?? this.#byMethod.get('*');
@@ -76,10 +76,10 @@ export class RequestHandler {
       this.#refused += 1;
       return TOO_MANY;
     }
-    return this.#ask(handler, request, source, signal);
+    return this.#query(handler, request, source, signal);
   }
 
-  async #ask(
+  async #query(
     handler: RequestHandlerConfig,
     request: SipMessage,
     source: RequestSource,
@@ -88,7 +88,7 @@ export class RequestHandler {
     this.#inFlight += 1;
     this.#asked += 1;
     try {
-      const decision = findRoutingDecision(await this.#askText(handler, request, source, signal));
+      const decision = findRoutingDecision(await this.#fetchBody(handler, request, source, signal));
       if (decision === undefined) throw new Error('the answer is no decision');
       this.#noteHealth(handler);
       return decision;
@@ -102,22 +102,22 @@ export class RequestHandler {
     }
   }
 
-  #askText(
+  #fetchBody(
     handler: RequestHandlerConfig,
     request: SipMessage,
     source: RequestSource,
     signal: AbortSignal,
   ): Promise<string> {
     const url = new URL(handler.url);
-    const query = questionQuery(request, source);
+    const query = buildHandlerQuery(request, source);
     url.search = url.search === '' ? query : `${url.search}&${query}`;
     const { httpMethod, timeoutMs } = handler;
-    return askHttp({
+    return queryHttp({
       url,
       method: httpMethod,
       timeoutMs,
       signal,
-      ...(httpMethod === 'POST' ? { body: questionBody(request) } : {}),
+      ...(httpMethod === 'POST' ? { body: buildHandlerBody(request) } : {}),
       clock: this.#options.clock,
       connectMs: Math.min(this.#limits.connectMs, timeoutMs),
       answerBytesMax: this.#limits.answerBytesMax,
@@ -125,12 +125,12 @@ export class RequestHandler {
   }
 
   #noteHealth({ method }: RequestHandlerConfig, error?: unknown): void {
-    if (this.#ill.has(method) === (error !== undefined)) return;
+    if (this.#unhealthy.has(method) === (error !== undefined)) return;
     if (error === undefined) {
-      this.#ill.delete(method);
+      this.#unhealthy.delete(method);
       this.#options.log.info({ method }, 'request handler answers again');
     } else {
-      this.#ill.add(method);
+      this.#unhealthy.add(method);
       this.#options.log.warn({ method, err: error }, 'request handler failed');
     }
   }

@@ -1,20 +1,21 @@
 /**
- * A dialog as text, for the partner node (facts: snapshots). JSON, so that a partner of one release older or newer
- * reads it: what it does not know it leaves out, what is not there gets its default.
+ * Serialises a dialog for the partner node. The format is JSON, so that a partner one release older or newer can read
+ * it: unknown fields are ignored and missing ones get defaults.
  *
- * Snapshots hold numbers and session descriptions with keys: they belong on the encrypted link and in no log.
+ * Snapshots contain phone numbers and SDP with SRTP keys. They must only cross the encrypted link and must never be
+ * logged.
  */
 import type { SipFlow } from '../transport/sip-flow.js';
 import { Dialog, type DialogFields, type SessionDescription } from './dialog.js';
 import type { SessionTimer } from './session-timer.js';
 
 /**
- * Raised when the shape changes. Whoever reads takes any: an engine one release older goes on with what it knows of a
- * dialog, for a call that lacks something new is better than none.
+ * Incremented when the format changes. Readers accept any version: an older engine continues the dialog with the fields
+ * it knows, which is better than dropping the call.
  */
 export const SNAPSHOT_VERSION = 1;
 
-/** A 2xx that waits for its ACK. */
+/** A 2xx that is waiting for its ACK. */
 export interface UnacknowledgedSuccess {
   readonly bytes: string;
   readonly flow: SipFlow;
@@ -28,7 +29,10 @@ export interface DialogSnapshot {
   readonly success?: UnacknowledgedSuccess;
 }
 
-/** @param gen generation of the ownership of the address under which it is written */
+/**
+ * Serialises a dialog as JSON.
+ * @param gen Current ownership generation of the dialog's service address.
+ */
 export function writeDialogSnapshot(
   dialog: Dialog,
   gen: number,
@@ -68,12 +72,15 @@ function texts(fields: Fields, field: string): readonly string[] {
   return value as string[];
 }
 
-/** @throws TypeError that names the field */
+/**
+ * Validates a flow read from a snapshot.
+ * @throws TypeError naming the invalid field.
+ */
 export function parseFlow(value: unknown): SipFlow {
   const fields = fieldsOf(value, 'flow');
   const protocol = oneOf(fields, 'protocol', 'udp', 'tcp', 'tls');
   const { serverName } = fields;
-  // A connection of the other node is none of ours; the way it went is kept.
+  // Drop the connection ID, which belongs to the other node, and keep the protocol and addresses.
   return {
     protocol,
     isReliable: protocol !== 'udp',
@@ -101,7 +108,7 @@ function parseDescription(value: unknown): SessionDescription | undefined {
   return { contentType: text(fields, 'contentType'), body: text(fields, 'body') };
 }
 
-/** A state that is not known here is one in which both parties talk. */
+/** An unknown state is treated as confirmed. */
 function parseState(fields: Fields): DialogFields['state'] {
   const state = text(fields, 'state');
   return state === 'early' || state === 'confirmedNoAck' ? state : 'confirmed';
@@ -138,7 +145,10 @@ function parseFields(fields: Fields): DialogFields {
   };
 }
 
-/** @throws TypeError or SyntaxError; nothing is half read */
+/**
+ * Parses a dialog snapshot completely or not at all.
+ * @throws TypeError or SyntaxError if the record is invalid.
+ */
 export function parseDialogSnapshot(record: string): DialogSnapshot {
   const fields = fieldsOf(JSON.parse(record), 'record');
   const v = number(fields, 'v');

@@ -1,4 +1,4 @@
-/** All dialogs of this node: by what the network says, and by the name that applications use. */
+/** All dialogs on this node, indexed by Call-ID and tags and by the ID that applications use. */
 import type { SipMessage } from '../message/sip-message.js';
 import type { Dialog, DialogKind } from './dialog.js';
 
@@ -8,11 +8,11 @@ function networkKey(callId: string, localTag: string, remoteTag: string): string
 
 export class DialogTable {
   readonly #byNetwork = new Map<string, Dialog>();
-  /** Dialogs of a fork share their name; applications mean the one that was added last and is still there. */
+  /** Forked dialogs share an ID, which refers to the most recently added one that still exists. */
   readonly #byId = new Map<string, readonly Dialog[]>();
   readonly #sizes = { INVITE: 0, SUBSCRIBE: 0 };
 
-  /** How many calls there are, or subscriptions. */
+  /** Returns the number of INVITE or SUBSCRIBE dialogs. */
   sizeOf(kind: DialogKind): number {
     return this.#sizes[kind];
   }
@@ -44,14 +44,14 @@ export class DialogTable {
     return this.#byNetwork.get(networkKey(callId, localTag, remoteTag));
   }
 
-  /** The dialog of a request that came in: our tag stands in To. */
+  /** Finds the dialog of an incoming request, where the local tag is in To. */
   findOfRequest(request: SipMessage): Dialog | undefined {
     const localTag = request.to.tag;
     if (localTag === undefined) return undefined;
     return this.find(request.callId, localTag, request.from.tag ?? '');
   }
 
-  /** The dialog of a response to a request of ours: our tag stands in From. */
+  /** Finds the dialog of an incoming response, where the local tag is in From. */
   findOfResponse(response: SipMessage): Dialog | undefined {
     return this.find(response.callId, response.from.tag ?? '', response.to.tag ?? '');
   }

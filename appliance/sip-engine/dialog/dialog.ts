@@ -1,7 +1,6 @@
 /**
- * A dialog (RFC 3261 12) as the engine knows it: everything that is needed to send a request in it and to judge one
- * that comes in, and nothing of what the call is about. It outlives the application that made it and, as a snapshot
- * (dialog-snapshot.ts), the node.
+ * A SIP dialog (RFC 3261 12): the state needed to send and validate in-dialog requests, without any call logic. It
+ * outlives the application that created it and, as a snapshot (dialog-snapshot.ts), the node.
  *
  *     early ──2xx──► confirmedNoAck ──ACK──► confirmed
  *       │                  │                    │
@@ -9,9 +8,9 @@
  *           expired, last subscription ended or expired
  *
  * - early: a provisional response with a To tag has been sent or received.
- * - confirmedNoAck: answered; the ACK for the 2xx of the first INVITE has not been seen (UAS) or sent (UAC).
- * - confirmed: as long as the call lasts. A SUBSCRIBE dialog is confirmed by its 2xx.
- * - terminated: forgotten, only answers to what was under way still come.
+ * - confirmedNoAck: answered, but the ACK for the initial INVITE's 2xx has not been received (UAS) or sent (UAC).
+ * - confirmed: the call is established. A SUBSCRIBE dialog is confirmed by its 2xx.
+ * - terminated: removed. Only responses to pending requests can still arrive.
  */
 import type { Timer } from '../../../cluster/base/clock.js';
 import { parseNameAddress } from '../message/name-address.js';
@@ -23,62 +22,65 @@ import type { SessionTimer } from './session-timer.js';
 export type DialogState = 'early' | 'confirmedNoAck' | 'confirmed' | 'terminated';
 export type DialogKind = 'INVITE' | 'SUBSCRIBE';
 
-/** What a session is described by; opaque, wire text. */
+/** An opaque session description, as wire text. */
 export interface SessionDescription {
   readonly contentType: string;
   readonly body: string;
 }
 
-/** Everything that a snapshot holds. Strings are wire text and detached from the messages they came in. */
+/**
+ * The fields stored in a snapshot. Strings are wire text, copied so that they do not retain the messages they came
+ * from.
+ */
 export interface DialogFields {
-  /** `<Call-ID>;from-tag=<tag of the UAC>`: how applications name it. */
+  /** The ID that applications use: `<Call-ID>;from-tag=<UAC tag>`. */
   readonly id: string;
   readonly kind: DialogKind;
   readonly role: 'uas' | 'uac';
-  /** The service address it belongs to. */
+  /** The service address that the dialog belongs to. */
   addressId: string;
   readonly callId: string;
   readonly localTag: string;
-  /** Values of From and To without their tags, as they are written in requests of ours. */
+  /** The From value of our requests, without its tag. `remoteParty` is the same for To. */
   readonly localParty: string;
   readonly createdWallMs: number;
   state: DialogState;
   remoteTag: string;
   remoteParty: string;
-  /** CSeq of our last request; 0 before the first. */
+  /** CSeq of our last request, or 0 before the first. */
   localSeq: number;
-  /** CSeq of the last request that came in. */
+  /** CSeq of the last incoming request. */
   remoteSeq: number | undefined;
-  /** CSeq of the INVITE whose ACK is due or was the last. */
+  /** CSeq of the INVITE that awaits an ACK or was acknowledged last. */
   inviteSeq: number;
   remoteTarget: string;
-  /** Value of the Contact that we showed. */
+  /** The Contact value that we advertised. */
   localContact: string;
-  /** Values of Route, in order. */
+  /** Route header values, in order. */
   routeSet: readonly string[];
-  /** sips, or TLS end to end as far as we see. */
+  /** True for sips, or for TLS end to end as far as the engine can see. */
   readonly isSecure: boolean;
   flow: SipFlow;
-  /** Requests go to the flow's remote address rather than to the target (drachtio-server's NAT detection). */
+  /** Send requests to the flow's remote address instead of the remote target (drachtio-server's NAT detection). */
   isNated: boolean;
-  /** By its Allow, the peer knows UPDATE (RFC 3311 4). */
+  /** The peer's Allow header lists UPDATE (RFC 3311 4). */
   takesUpdate: boolean;
-  /** Of a subscription: when it ends unless it is renewed. */
+  /** The session timer or, for a subscription, its expiry. */
   sessionTimer: SessionTimer | undefined;
   localSdp: SessionDescription | undefined;
   remoteSdp: SessionDescription | undefined;
-  /** Tags of the application that handles it. */
+  /** Tags of the application that handles the dialog. */
   appTags: readonly string[];
-  /** What the application stored with it. */
+  /** Opaque data that the application stored with the dialog. */
   payload: string;
 }
 
-/** How a request in the dialog has to be addressed (RFC 3261 12.2.1.1). */
+/** Addressing of an in-dialog request (RFC 3261 12.2.1.1). */
 export interface RequestRoute {
   readonly requestUri: string;
-  /** Values of Route headers. */
+  /** Route header values. */
   readonly routes: readonly string[];
-  /** The URI that says where to send it. */
+  /** The URI that the request is sent to. */
   readonly nextHop: string;
 }
 
@@ -88,14 +90,17 @@ function uriOf(route: string): string {
   return open >= 0 && close > open ? route.slice(open + 1, close) : route;
 }
 
-/** Loose routing, and strict routing for the elements of RFC 2543 (RFC 3261 12.2.1.1). */
+/**
+ * Computes the route of an in-dialog request: loose routing, or strict routing for RFC 2543 proxies (RFC 3261
+ * 12.2.1.1).
+ */
 export function planRoute(remoteTarget: string, routeSet: readonly string[]): RequestRoute {
   const [first, ...rest] = routeSet;
   if (first === undefined) return { requestUri: remoteTarget, routes: [], nextHop: remoteTarget };
   const nextHop = uriOf(first);
   const uri = ignoringSyntax(() => parseSipUri(parseNameAddress(first, 'Route').uri));
   if (uri?.params['lr'] !== undefined) return { requestUri: remoteTarget, routes: routeSet, nextHop };
-  // A strict router takes the Request-URI for itself; what may not stand there is left out (19.1.1 table 1).
+  // A strict router's URI becomes the Request-URI, without the parts that are not allowed there (19.1.1 table 1).
   const headers = nextHop.indexOf('?');
   return {
     requestUri: headers < 0 ? nextHop : nextHop.slice(0, headers),
@@ -132,8 +137,8 @@ export class Dialog implements DialogFields {
   appTags: readonly string[];
   payload: string;
 
-  /** Not in a snapshot: what is under way on this node. */
-  readonly underWay = new DialogWork();
+  /** Transient state on this node. It is not part of the snapshot. */
+  readonly underWay = new TransientDialogState();
 
   constructor(fields: DialogFields) {
     this.id = fields.id;
@@ -164,7 +169,7 @@ export class Dialog implements DialogFields {
     this.payload = fields.payload;
   }
 
-  /** Without what is under way, which dies with this node. */
+  /** Returns the fields for a snapshot, without the transient state. */
   toFields(): DialogFields {
     const { id, kind, role, addressId, callId, localTag, localParty, createdWallMs, isSecure } = this;
     const { state, remoteTag, remoteParty, localSeq, remoteSeq, inviteSeq, remoteTarget, localContact } =
@@ -205,13 +210,16 @@ export class Dialog implements DialogFields {
     return this.state === 'terminated';
   }
 
-  /** CSeq for the next request of ours. */
+  /** Allocates the CSeq for our next request. */
   nextSeq(): number {
     this.localSeq += 1;
     return this.localSeq;
   }
 
-  /** An application that answers a challenge numbers its request itself (RFC 3261 22.2). */
+  /**
+   * Uses the application's CSeq if it is higher. An application that answers a challenge sets the CSeq itself (RFC 3261
+   * 22.2).
+   */
   takeSeq(wanted: number | undefined): number {
     if (wanted === undefined || wanted <= this.localSeq) return this.nextSeq();
     this.localSeq = wanted;
@@ -224,12 +232,12 @@ export class Dialog implements DialogFields {
 }
 
 /**
- * Where it was before, requests may have been sent that are not in its fields: the peer must accept any jump upwards of their
- * numbers (RFC 3261 12.2.2).
+ * CSeq increment on resuming a dialog. The previous engine may have sent requests that the snapshot does not reflect,
+ * and the peer must accept any increase (RFC 3261 12.2.2).
  */
 const LOCAL_SEQ_GAP = 100;
 
-/** A dialog that another engine, or an earlier process, has written down. */
+/** Restores a dialog from a snapshot written by another engine or a previous process. */
 export function resumeDialog(fields: DialogFields): Dialog {
   return new Dialog({ ...fields, localSeq: fields.localSeq + LOCAL_SEQ_GAP });
 }
@@ -238,46 +246,46 @@ interface UnacknowledgedAnswer {
   /** CSeq of the INVITE. */
   readonly seq: number;
   readonly transactionId: string;
-  /** Then the engine acknowledges it itself. */
+  /** When this timer expires, the engine sends the ACK itself. */
   readonly deadline: Timer;
 }
 
-/** Of one dialog on this node, gone with it. */
-class DialogWork {
-  /** Client transactions of ours for INVITE that have no final response: a second INVITE has to wait (14.1). */
+/** Transient state of one dialog, which is lost if this node fails. */
+class TransientDialogState {
+  /** Number of outgoing INVITEs without a final response. A second INVITE must wait (14.1). */
   outgoingInvites = 0;
-  /** Of the INVITE that made it, as UAS, its transaction id. */
+  /** Transaction ID of the incoming INVITE that created the dialog (UAS only). */
   initialInvite: string | undefined;
-  /** Of the peer's re-INVITE that the application has not answered, its transaction id. */
+  /** Transaction ID of the peer's re-INVITE that the application has not answered yet. */
   incomingInvite: string | undefined;
-  /** The same for UPDATE (RFC 3311 5.2). */
+  /** Transaction ID of the peer's unanswered UPDATE (RFC 3311 5.2). */
   incomingUpdate: string | undefined;
   outgoingUpdates = 0;
   outgoingByes = 0;
-  /** How long a phone without a connection is waited for to get its BYE, monotonic ms. */
+  /** Deadline for delivering a BYE to a phone that has no connection, in monotonic ms. */
   byeUntilMs: number | undefined;
-  /** ACKs that we sent, by the CSeq of their INVITE; sent again when the 2xx comes again. */
+  /** The last ACK sent, with the CSeq of its INVITE. It is resent if the 2xx is retransmitted. */
   lastAck: { readonly seq: number; readonly bytes: Buffer; readonly flow: SipFlow } | undefined;
-  /** The 2xx to an INVITE of ours that the application has not acknowledged. */
+  /** The 2xx to our INVITE that the application has not acknowledged yet. */
   unacknowledged: UnacknowledgedAnswer | undefined;
-  /** The INVITE transaction id under which the ACK is told to the application. */
+  /** The INVITE transaction ID under which the ACK is delivered to the application. */
   ackTransactionId: string | undefined;
-  /** End of the time in which an equal CSeq is taken for a retransmission (after a takeover), monotonic ms. */
+  /** After a takeover, a request with an unchanged CSeq counts as a retransmission until this time, in monotonic ms. */
   equalSeqUntilMs = 0;
-  /** The dialog shall end as soon as its 2xx is acknowledged, with this Reason. */
+  /** If set, the dialog is ended with this Reason as soon as its 2xx is acknowledged. */
   byeAfterAck: string | undefined;
-  /** Of the INVITE that was challenged: its ACK carries them, too (RFC 3261 22.1). */
+  /** Credentials of the challenged INVITE, which its ACK must repeat (RFC 3261 22.1). */
   credentials: readonly { readonly name: string; readonly value: string }[] = [];
-  /** Send flow that was found for this target. */
+  /** Cached flow for this next hop. */
   route: { readonly nextHop: string; readonly flow: SipFlow } | undefined;
 
-  /** The ACK is sent. */
+  /** Records that the ACK has been sent. */
   acknowledge(): void {
     this.unacknowledged?.deadline.cancel();
     this.unacknowledged = undefined;
   }
 
-  /** A request of ours has begun, or has its final response. */
+  /** Counts an outgoing request as started (1) or finally answered (-1). */
   count(method: string, change: 1 | -1): void {
     if (method === 'INVITE') this.outgoingInvites += change;
     if (method === 'UPDATE') this.outgoingUpdates += change;

@@ -1,14 +1,16 @@
 /**
- * Sends 2xx responses to INVITE again until their ACK comes (RFC 3261 13.3.1.4), and reliable provisional ones until
- * their PRACK comes (RFC 3262 3): at T1, doubling; the first up to T2. Both give up after 64 * T1. Over streams as well:
- * the connection may break, and a proxy may go on over UDP. So are refusals to callers whose connection has died with the
- * engine that had it.
+ * Retransmits a 2xx to an INVITE until the ACK arrives (RFC 3261 13.3.1.4), or a reliable provisional response until
+ * the PRACK arrives (RFC 3262 3). The interval starts at T1 and doubles, capped at T2 for a 2xx. Both stop after 64 *
+ * T1.
+ *
+ * This also applies to stream transports, because the connection may break and a proxy may forward over UDP. Error
+ * responses are retransmitted the same way to callers whose connection was lost with the previous engine.
  */
 import type { TimerTarget, TimerWheel, WheelTimer } from '../transaction/timer-wheel.js';
 
 export interface RepeatedResponse {
   readonly bytes: Buffer;
-  /** Longest interval; undefined doubles without end. */
+  /** Maximum interval. If undefined, the interval doubles without limit. */
   readonly intervalMsMax?: number;
   readonly send: (bytes: Buffer) => void;
   readonly onGivenUp: () => void;
@@ -21,7 +23,7 @@ export class ResponseRepeater implements TimerTarget {
   #resend: WheelTimer;
   #intervalMs: number;
 
-  /** Begins to wait; the first sending has been done. */
+  /** Starts the timers. The response must already have been sent once. */
   constructor(wheel: TimerWheel, response: RepeatedResponse, t1Ms: number) {
     this.#wheel = wheel;
     this.#response = response;
@@ -40,7 +42,7 @@ export class ResponseRepeater implements TimerTarget {
     this.#resend.cancel();
   }
 
-  /** Of the wheel. */
+  /** Timer wheel callback. */
   onTimer(name: string): void {
     if (name === 'giveUp') {
       this.stop();

@@ -1,21 +1,21 @@
 /**
- * Session timers (RFC 4028): what a 2xx says, and when a session has to be refreshed or ended. Pure; deadlines are
- * wall-clock times, because the partner node has to keep them after a takeover.
+ * Session timer calculations (RFC 4028): what a 2xx negotiates, and when a session must be refreshed or ended. Pure.
+ * Deadlines use wall-clock time so that the partner can honour them after a takeover.
  */
 import type { SessionExpires } from '../message/header-values.js';
 
 export interface SessionTimer {
-  /** Seconds. */
+  /** Session interval in seconds. */
   readonly interval: number;
-  /** The engine refreshes (at half of the interval); else it waits for the peer. */
+  /** True if the engine refreshes (at half the interval); false if it waits for the peer. */
   readonly isRefresher: boolean;
-  /** When the next refresh is due, or the session counts as dead. */
+  /** When the next refresh is due or the session expires. */
   readonly deadlineWallMs: number;
-  /** Since when our refreshes find no way to the peer, monotonic ms; the partner counts anew. */
+  /** Monotonic time since which refreshes have been unable to reach the peer. A takeover resets it. */
   readonly lostSinceMs?: number | undefined;
 }
 
-/** RFC 4028 5: no smaller interval may be asked for. */
+/** Smallest interval that may be requested (RFC 4028 5). */
 export const MIN_SE_SECONDS = 90;
 
 export interface SessionTimerPolicy {
@@ -25,11 +25,11 @@ export interface SessionTimerPolicy {
 
 export interface SessionTimerOffer {
   readonly offered: SessionExpires | undefined;
-  /** The request says `Supported: timer`. */
+  /** The request has `Supported: timer`. */
   readonly isSupported: boolean;
 }
 
-/** Section 9: an interval that is too small is refused with 422 and what we would take. */
+/** Checks whether the offered interval must be rejected with 422 and our minimum (section 9). */
 export function isTooShort(offer: SessionTimerOffer, policy: SessionTimerPolicy): boolean {
   return offer.offered !== undefined && offer.isSupported && offer.offered.interval < policy.minSe;
 }
@@ -37,15 +37,15 @@ export function isTooShort(offer: SessionTimerOffer, policy: SessionTimerPolicy)
 export interface SessionTimerAnswer {
   readonly interval: number;
   readonly refresher: 'uac' | 'uas';
-  /** Value of Session-Expires. */
+  /** The Session-Expires value. */
   readonly header: string;
-  /** The 2xx has to say `Require: timer` (section 9, when the peer refreshes). */
+  /** The 2xx must include `Require: timer` because the peer refreshes (section 9). */
   readonly isRequired: boolean;
 }
 
 /**
- * What a UAS answers (section 9, table 2). Without an offer, or from a peer that knows no session timers and asks for
- * none, there is no timer.
+ * Chooses the UAS's interval and refresher (section 9, table 2). Returns undefined, meaning no timer, if the request
+ * has no Session-Expires.
  */
 export function planTimerAnswer(
   offer: SessionTimerOffer,
@@ -64,10 +64,13 @@ export function planTimerAnswer(
   };
 }
 
-/** Section 10: who waits ends the session a little before its end, by 32 s or a third of the interval. */
+/**
+ * The side that does not refresh ends the session early by 32 s or a third of the interval, whichever is less (section
+ * 10).
+ */
 const GRACE_MS_MAX = 32_000;
 
-/** When something has to be done after a refresh at `nowWallMs`. */
+/** Returns the timer for a session that was refreshed at `nowWallMs`. */
 export function startTimer(interval: number, isRefresher: boolean, nowWallMs: number): SessionTimer {
   const intervalMs = interval * 1000;
   const graceMs = Math.min(GRACE_MS_MAX, intervalMs / 3);
@@ -75,7 +78,7 @@ export function startTimer(interval: number, isRefresher: boolean, nowWallMs: nu
   return { interval, isRefresher, deadlineWallMs: nowWallMs + delayMs };
 }
 
-/** How long the timer still runs; what is longer than the interval comes from a wall clock that is wrong. */
+/** Returns the time until the deadline, capped at the interval in case the wall clock is wrong. */
 export function remainingMs(timer: SessionTimer, nowWallMs: number): number {
   return Math.min(Math.max(0, timer.deadlineWallMs - nowWallMs), timer.interval * 1000);
 }

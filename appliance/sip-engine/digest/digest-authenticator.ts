@@ -1,13 +1,13 @@
 /**
- * Digest authentication of requests (RFC 7616, RFC 8760, RFC 3261 22), server side. Decides and counts; sends
- * nothing. Never to be asked about an ACK or a CANCEL: nobody can answer a challenge to them (RFC 3261 22.1).
+ * Server-side digest authentication (RFC 7616, RFC 8760, RFC 3261 22). It returns verdicts and tracks nonce counts but
+ * sends nothing. Do not use it for ACK or CANCEL, which cannot be challenged (RFC 3261 22.1).
  *
- * A wrong password and an unknown user get the same answer after the same work, a fresh challenge: a 403 would tell
- * one from the other, and many phones give up at a 403 to REGISTER until somebody restarts them, which after a change
- * of passwords is a whole ward. A phone gives up by itself at the second challenge that is not stale (RFC 3261 22.2).
+ * A wrong password and an unknown user take the same time and both get a new challenge. A 403 would distinguish them,
+ * and many phones stop registering after a 403 until they are rebooted, which after a password change would affect a
+ * whole ward. A phone gives up on its own after a second non-stale challenge (RFC 3261 22.2).
  *
- * Counts of nonces are not replicated: whoever has read a request on the wire can have it pass once more at the
- * partner, or after a restart, within `nonceLifeMs`. Against that there is TLS.
+ * Nonce counts are not replicated, so an eavesdropper can replay a request once within `nonceLifeMs`, at the partner or
+ * after a restart. Use TLS to prevent that.
  */
 import { createHmac } from 'node:crypto';
 import type { Clock } from '../../../cluster/base/clock.js';
@@ -25,63 +25,69 @@ import {
 } from './digest-response.js';
 import { NonceCounts } from './nonce-counts.js';
 
-/** What is kept of a user: HA1 in lower-case hexadecimal digits (@see ha1Of). One that is missing lets nobody in. */
+/**
+ * A user's HA1 values in lower-case hex (see `ha1Of`). Authentication always fails for an algorithm whose value is
+ * missing.
+ */
 export interface DigestSecrets {
   readonly sha256?: string;
   readonly md5?: string;
 }
 
 export interface DigestOptions {
-  /** Shown to people by some phones; a change makes every HA1 worthless. Printable, without quotes. */
+  /** Printable text without quotes; some phones display it. Changing it invalidates every HA1. */
   readonly realm: string;
   /** At least 32 bytes, the same on both nodes. */
   readonly key: Buffer;
   readonly addressId: string;
   readonly clock: Clock;
-  /** Has to take the same time for a name it does not know: a look into a map. */
+  /** Must take the same time for unknown names, as a map lookup does. */
   readonly find: (username: string) => DigestSecrets | undefined;
   /**
-   * In the order they are offered; default SHA-256, then MD5 (RFC 8760 2.4). Of clients that know MD5 alone, SIPp 3.6.1
-   * gives up when the first challenge is of another, baresip 1.0.0 when any is (ADR 18).
+   * Algorithms in the order they are offered. The default is SHA-256, then MD5 (RFC 8760 2.4). Among MD5-only clients,
+   * SIPp 3.6.1 gives up if the first challenge uses another algorithm, and baresip 1.0.0 if any does (ADR 18).
    */
   readonly algorithms?: readonly DigestAlgorithm[];
   /** Default 60 s. */
   readonly nonceLifeMs?: number;
-  /** Nonces whose counts are kept, about 250 bytes each; default 16384. */
+  /** Number of nonces whose counts are tracked, at about 250 bytes each. Default 16384. */
   readonly nonceCountsMax?: number;
 }
 
 export interface DigestRequest {
   readonly method: string;
-  /** Each line of Authorization, or of Proxy-Authorization. */
+  /** The values of all Authorization or Proxy-Authorization headers. */
   readonly headerValues: readonly string[];
 }
 
 /** Why a challenge is sent (401 or 407). */
 export type ChallengeReason =
-  /** None for this realm: the first request of an honest phone. */
+  /** No credentials for this realm, as in a phone's normal first request. */
   | 'no-credentials'
-  /** Right, but the nonce is too old. */
+  /** The response is correct but the nonce is too old. */
   | 'expired'
-  /** Right, but this nonce and count were used before, or may have been. */
+  /** The response is correct but this nonce and count were, or may have been, used before. */
   | 'replayed'
-  /** A nonce that no node with this key has made; also that of a server before this one. */
+  /** The nonce was not issued with this key. This includes nonces from the phone's previous server. */
   | 'forged-nonce'
   /** Wrong password, or no such user. */
   | 'wrong-response';
 
-/** Why a 400 is sent: the phone would do the same again, so a challenge would be asked for without end. */
+/** Why a 400 is sent. The phone would repeat the same mistake, so a challenge would loop forever. */
 export type RefusalReason =
   | 'malformed'
-  /** RFC 3261 22.3: one for each realm. */
+  /** RFC 3261 22.3 allows one set of credentials per realm. */
   | 'several-credentials'
-  /** `username*` or `userhash`, which were not offered. */
+  /** `username*` or `userhash`, which the challenge did not offer. */
   | 'hidden-username'
   | 'algorithm-not-offered'
   | 'qop-not-offered'
   | 'bad-nonce-count';
 
-/** `isFailure`: the guard counts it against the source. A replay is none: phones that count badly are honest. */
+/**
+ * Result of verification. If `isFailure` is set, the guard counts the attempt against the source. A replay is not a
+ * failure, because legitimate phones sometimes reuse counts.
+ */
 export type DigestVerdict =
   | { readonly kind: 'accepted'; readonly username: string }
   | {
@@ -98,7 +104,9 @@ const SECRET_NAMES: Readonly<Record<DigestAlgorithm, keyof DigestSecrets>> = {
 };
 const NONCE_LIFE_MS = 60_000;
 const NONCE_COUNTS_MAX = 16_384;
-/** How far the clock of the partner may be ahead. Beyond it a nonce is stale, which costs a round trip. */
+/**
+ * Allowed clock skew of the partner. A nonce from further in the future is treated as stale, which costs a round trip.
+ */
 const AHEAD_MS_MAX = 10_000;
 
 function challenge(why: ChallengeReason): DigestVerdict {
@@ -110,15 +118,15 @@ function refuse(why: RefusalReason): DigestVerdict {
   return { kind: 'refused', status: 400, why, isFailure: true };
 }
 
-/** What needs no escape and is the same on the wire, in a digest and in the site document. */
+/** Checks that the realm needs no escaping and is identical on the wire, in a digest and in the site configuration. */
 function isPlainRealm(realm: string): boolean {
   return (
     isAllOf(realm, QUOTED) && toWireText(realm) === realm && !realm.includes('"') && !realm.includes('\\')
   );
 }
 
-/** What can be said of credentials without a secret. */
-interface Readable {
+/** Credentials that passed all checks that need no secret. */
+interface WellFormed {
   readonly credentials: DigestCredentials;
   readonly algorithm: DigestAlgorithm;
   readonly cnonce: string;
@@ -133,10 +141,10 @@ export class DigestAuthenticator {
   readonly #nonceLifeMs: number;
   readonly #counts: NonceCounts;
   readonly #wallOffsetMs: number;
-  /** Stands for the HA1 of a user who does not exist. */
+  /** Dummy HA1 values used for unknown users. */
   readonly #decoys: Readonly<Record<DigestAlgorithm, string>>;
 
-  /** @throws RangeError for an option that cannot be */
+  /** @throws RangeError if an option is invalid. */
   constructor(options: DigestOptions) {
     const { realm, clock, key } = options;
     if (!isPlainRealm(realm)) throw new RangeError('the realm must be printable ASCII without quotes');
@@ -150,14 +158,14 @@ export class DigestAuthenticator {
     this.#decoys = { 'SHA-256': decoy, MD5: decoy.slice(0, DIGEST_LENGTH.MD5) };
   }
 
-  /** How many nonces have counts kept. */
+  /** Number of nonces whose counts are tracked. */
   get noncesKept(): number {
     return this.#counts.size;
   }
 
   /**
-   * The values of WWW-Authenticate or Proxy-Authenticate, one header line each, in this order (RFC 8760 2.3: the
-   * first one that a phone understands counts).
+   * Returns the WWW-Authenticate or Proxy-Authenticate values, one per header. Order matters: a phone uses the first
+   * one it supports (RFC 8760 2.3).
    */
   challenges(stale: boolean): string[] {
     const nonce = this.#nonces.make(Math.max(this.#nowMs(), this.#counts.floorMs + 1));
@@ -168,31 +176,32 @@ export class DigestAuthenticator {
     );
   }
 
-  /** Never throws for what a request holds. */
+  /** Verifies a request's credentials. Never throws on malformed input. */
   verify(request: DigestRequest): DigestVerdict {
     const credentials = this.#findCredentials(request.headerValues);
     if (credentials === undefined) return challenge('no-credentials');
     if (typeof credentials === 'string') return refuse(credentials);
     const madeAtMs = this.#nonces.findTime(credentials.nonce);
-    // Before anything that is refused: a phone may come with the habits of the server it had before.
+    // Check this before rejecting any parameters: the phone may still be using those of its previous server.
     if (madeAtMs === undefined) return challenge('forged-nonce');
-    const readable = this.#findReadable(credentials);
-    if (typeof readable === 'string') return refuse(readable);
-    // Not whether its uri is the Request-URI (RFC 7616 3.4.6): proxies change that, and some clients write another.
-    if (!this.#isRight(readable, request.method)) return challenge('wrong-response');
-    // RFC 7616 3.3: stale is said only to who has proved to know the password.
-    return this.#verdictOnNonce(readable, madeAtMs);
+    const wellFormed = this.#findWellFormed(credentials);
+    if (typeof wellFormed === 'string') return refuse(wellFormed);
+    // The digest URI is not compared with the Request-URI (RFC 7616 3.4.6): proxies rewrite it, and some clients send a
+    // different one.
+    if (!this.#hasValidResponse(wellFormed, request.method)) return challenge('wrong-response');
+    // RFC 7616 3.3: report a stale nonce only to a client that has proved it knows the password.
+    return this.#verdictOnNonce(wellFormed, madeAtMs);
   }
 
-  /** The name that `verify` has looked at. */
+  /** Returns the username in the credentials that `verify` checks. */
   findUser(headerValues: readonly string[]): string | undefined {
     const credentials = this.#findCredentials(headerValues);
     return typeof credentials === 'object' && !credentials.hidesUsername ? credentials.username : undefined;
   }
 
   /**
-   * Runs with the monotonic clock from the wall clock of the start: a wall clock that steps back would let old
-   * nonces live again. When it has stepped, the partner's nonces may be stale here, which costs a round trip.
+   * Wall-clock time at start-up plus elapsed monotonic time, so that a backward clock step cannot revive expired
+   * nonces. After a step the partner's nonces may appear stale, which costs a round trip.
    */
   #nowMs(): number {
     return this.#options.clock.monotonicMs() + this.#wallOffsetMs;
@@ -211,11 +220,11 @@ export class DigestAuthenticator {
       if (error instanceof SipSyntaxError) return 'malformed';
       throw error;
     }
-    // Some phones name themselves before they are challenged, with all else empty (3GPP TS 24.229 5.1.1.2.2).
+    // Some phones send a username with all other values empty before they are challenged (3GPP TS 24.229 5.1.1.2.2).
     return found?.nonce === '' ? undefined : found;
   }
 
-  #findReadable(credentials: DigestCredentials): Readable | RefusalReason {
+  #findWellFormed(credentials: DigestCredentials): WellFormed | RefusalReason {
     if (credentials.hidesUsername) return 'hidden-username';
     const named = (credentials.algorithm ?? 'MD5').toUpperCase();
     const algorithm = this.#algorithms.find((offered) => offered === named);
@@ -227,7 +236,7 @@ export class DigestAuthenticator {
     return cnonce === undefined ? 'malformed' : { credentials, algorithm, cnonce, nc, count };
   }
 
-  #isRight({ credentials, algorithm, cnonce, nc }: Readable, method: string): boolean {
+  #hasValidResponse({ credentials, algorithm, cnonce, nc }: WellFormed, method: string): boolean {
     const { username, uri, nonce, response } = credentials;
     const ha1 = this.#options.find(username)?.[SECRET_NAMES[algorithm]];
     const input = { method, uri, nonce, nc, cnonce };
@@ -235,7 +244,7 @@ export class DigestAuthenticator {
     return isSameDigest(response, expected) && ha1 !== undefined;
   }
 
-  #verdictOnNonce({ credentials, count }: Readable, madeAtMs: number): DigestVerdict {
+  #verdictOnNonce({ credentials, count }: WellFormed, madeAtMs: number): DigestVerdict {
     const nowMs = this.#nowMs();
     this.#counts.forgetBefore(nowMs - this.#nonceLifeMs);
     if (madeAtMs < nowMs - this.#nonceLifeMs || madeAtMs > nowMs + AHEAD_MS_MAX) return challenge('expired');
@@ -244,7 +253,7 @@ export class DigestAuthenticator {
   }
 }
 
-/** A copy that does not keep the header line alive: bindings hold it for hours. */
+/** Copies the string so that it does not retain the whole header line; bindings keep it for hours. */
 function detachedUnicode(text: string): string {
   return Buffer.from(text, 'utf8').toString('utf8');
 }

@@ -1,6 +1,6 @@
 /**
- * What a phone sends in Authorization or Proxy-Authorization (RFC 3261 25.1 `credentials`, RFC 7616 3.4). Values are
- * kept as they stand between their quotes, escapes included: the digest is made over exactly these characters
+ * Parses Authorization and Proxy-Authorization values (RFC 3261 25.1 `credentials`, RFC 7616 3.4). Values are kept as
+ * they appear between the quotes, including escapes, because the digest is computed over exactly those characters
  * (RFC 7616 3.4, `unq`).
  */
 import { HEX, isAllOf, PARAM_VALUE } from '../message/sip-characters.js';
@@ -9,19 +9,19 @@ import { unquote, ValueScanner } from '../message/value-scanner.js';
 import { fromWireText } from '../message/wire-text.js';
 
 export interface DigestCredentials {
-  /** Unescaped, as Unicode. */
+  /** Unescaped and decoded to Unicode. */
   readonly username: string;
   readonly realm: string;
   readonly nonce: string;
   readonly uri: string;
   readonly response: string;
-  /** As written; undefined means MD5 (RFC 7616 3.4). */
+  /** As received. Undefined means MD5 (RFC 7616 3.4). */
   readonly algorithm?: string;
   readonly cnonce?: string;
   readonly qop?: string;
-  /** Eight hexadecimal digits, as written. */
+  /** Eight hexadecimal digits, as received. */
   readonly nc?: string;
-  /** `userhash=true` or `username*`: the name is not readable. */
+  /** True for `userhash=true` or `username*`, where the username is not available. */
   readonly hidesUsername: boolean;
 }
 
@@ -35,7 +35,7 @@ function parseAuthParams(scanner: ValueScanner): AuthParams {
   const params = Object.create(null) as Record<string, string>;
   do {
     const name = scanner.token('a parameter').toLowerCase();
-    // Two readers of a doubled parameter would check one and use the other.
+    // With a duplicate parameter, one value could be verified and the other used.
     if (params[name] !== undefined) throw scanner.error('a parameter twice before');
     if (!scanner.takeSeparator(EQUALS)) throw scanner.error('expected a value');
     params[name] = scanner.code === QUOTE ? scanner.quotedString() : scanner.run(PARAM_VALUE, 'a value');
@@ -52,7 +52,7 @@ function plainName(value: string): string {
   return fromWireText(value.startsWith('"') ? unquote(value) : value);
 }
 
-/** @throws SipSyntaxError when one of those is missing without which there is nothing to verify */
+/** @throws SipSyntaxError if the required parameter is missing. */
 function need(params: AuthParams, name: string): string {
   const value = params[name];
   if (value === undefined) throw new SipSyntaxError(`Digest credentials: ${name} is missing`);
@@ -72,7 +72,8 @@ function isUserhash(params: AuthParams): boolean {
 }
 
 /**
- * @returns undefined for another scheme (Basic, Bearer), which is none of our business
+ * Parses Digest credentials.
+ * @returns undefined for other schemes (Basic, Bearer), which are ignored.
  * @throws SipSyntaxError
  */
 export function parseDigestCredentials(value: string): DigestCredentials | undefined {
@@ -98,7 +99,7 @@ export function parseDigestCredentials(value: string): DigestCredentials | undef
 
 const NONCE_COUNT_DIGITS = 8;
 
-/** @returns undefined for anything but eight hexadecimal digits (RFC 7616 3.4), and for 0: the first request is 1 */
+/** @returns The count, or undefined unless `nc` is eight hexadecimal digits (RFC 7616 3.4) and at least 1. */
 export function findNonceCount(nc: string | undefined): number | undefined {
   if (nc?.length !== NONCE_COUNT_DIGITS || !isAllOf(nc, HEX)) return undefined;
   const count = parseInt(nc, 16);

@@ -1,13 +1,12 @@
 /**
- * Nonces that carry their own proof: time, number and address id under an HMAC. Whoever holds the key knows a nonce
- * of its own kind without having stored it, so that a phone that was challenged by one node is understood by the
- * other one after a takeover.
+ * Stateless nonces: a timestamp, serial number and address ID signed with an HMAC. Any node with the key can verify
+ * them, so a phone challenged by one node can authenticate with the other after a takeover.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 const TIME_BYTES = 6;
 const SERIAL_BYTES = 4;
-/** Half of SHA-256, the least that RFC 2104 5 allows: there are phones that cut long nonces. */
+/** Half of SHA-256, the minimum that RFC 2104 5 allows. Some phones truncate long nonces. */
 const MAC_BYTES = 16;
 const HEAD_BYTES = TIME_BYTES + SERIAL_BYTES + MAC_BYTES;
 const SERIAL_VALUES = 2 ** 32;
@@ -17,10 +16,10 @@ export const ADDRESS_ID_BYTES_MAX = 32;
 const NONCE_LENGTH_MAX = Math.ceil(((HEAD_BYTES + ADDRESS_ID_BYTES_MAX) * 4) / 3);
 
 export interface NonceOptions {
-  /** @see KEY_BYTES_MIN; the same on both nodes */
+  /** At least `KEY_BYTES_MIN` bytes, the same on both nodes. */
   readonly key: Buffer;
   readonly realm: string;
-  /** Of the service address that challenges; no secret, but readable by whoever gets the nonce. */
+  /** ID of the challenging service address. It is not secret and can be read from the nonce. */
   readonly addressId: string;
 }
 
@@ -30,7 +29,7 @@ export class DigestNonces {
   readonly #addressId: Buffer;
   #serial = 0;
 
-  /** @throws RangeError for a short key or a long address id */
+  /** @throws RangeError if the key is too short or the address ID too long. */
   constructor({ key, realm, addressId }: NonceOptions) {
     this.#key = key;
     this.#realm = realm;
@@ -39,7 +38,7 @@ export class DigestNonces {
     if (this.#addressId.length > ADDRESS_ID_BYTES_MAX) throw new RangeError('the address id is too long');
   }
 
-  /** Never the same twice: two phones that are challenged in one millisecond must not share their counts. */
+  /** Creates a unique nonce. Two phones challenged in the same millisecond must not share a nonce count. */
   make(atMs: number): string {
     const stamp = Buffer.alloc(TIME_BYTES + SERIAL_BYTES);
     stamp.writeUIntBE(Math.floor(atMs), 0, TIME_BYTES);
@@ -49,11 +48,11 @@ export class DigestNonces {
     return Buffer.concat([stamp, mac, this.#addressId]).toString('base64url');
   }
 
-  /** @returns when it was made; undefined when this key did not make it for this realm */
+  /** @returns The nonce's creation time, or undefined if it was not issued with this key and realm. */
   findTime(nonce: string): number | undefined {
     if (nonce.length > NONCE_LENGTH_MAX) return undefined;
     const bytes = Buffer.from(nonce, 'base64url');
-    // Node skips what is no base64; the same bytes under another name would have counts of their own.
+    // Node ignores non-base64 characters, so an alternative encoding of the same bytes would get its own nonce counts.
     if (bytes.length < HEAD_BYTES || bytes.toString('base64url') !== nonce) return undefined;
     const stamp = bytes.subarray(0, TIME_BYTES + SERIAL_BYTES);
     const mac = bytes.subarray(TIME_BYTES + SERIAL_BYTES, HEAD_BYTES);

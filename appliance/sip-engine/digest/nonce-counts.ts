@@ -1,17 +1,17 @@
 /**
- * Which counts of which nonce have been used (RFC 7616 3.4, nc): each passes once. A window behind the highest one
- * lets two requests pass that a network has put into another order; what is older than the window is used up.
+ * Replay protection: accepts each count of each nonce once (RFC 7616 3.4, nc). A sliding window below the highest count
+ * tolerates reordered requests; counts older than the window are rejected.
  *
- * Only nonces that were used with a right digest are kept, so a stranger fills nothing. What is removed raises a
- * floor: a nonce made at or before the floor that is not kept might be one that was removed, and is used up.
- * Forgetting costs a phone one round trip and never lets a request pass twice.
+ * Only nonces used with a correct digest are tracked, so an attacker cannot fill the table. Evicting a nonce raises a
+ * floor: an untracked nonce created at or before the floor may have been evicted and is rejected. Eviction therefore
+ * costs a phone one round trip and never permits a replay.
  */
 import { detachedText } from '../message/wire-text.js';
 
 interface Used {
   readonly madeAtMs: number;
   highest: number;
-  /** Bit n: `highest - n` was used. */
+  /** Bit n is set if count `highest - n` has been used. */
   window: number;
 }
 
@@ -19,11 +19,11 @@ const WINDOW = 32;
 
 export class NonceCounts {
   readonly #max: number;
-  /** In the order of their first use. */
+  /** In order of first use. */
   readonly #used = new Map<string, Used>();
   #floorMs = -Infinity;
 
-  /** @throws RangeError for a limit below 1 */
+  /** @throws RangeError if the limit is below 1. */
   constructor(max: number) {
     if (!(max >= 1)) throw new RangeError('at least one nonce has to be kept');
     this.#max = max;
@@ -33,12 +33,12 @@ export class NonceCounts {
     return this.#used.size;
   }
 
-  /** What is made at or before it is refused unless it is kept. */
+  /** Untracked nonces created at or before this time are rejected. */
   get floorMs(): number {
     return this.#floorMs;
   }
 
-  /** @returns false when this count of the nonce is used up */
+  /** @returns false if this count was, or may have been, used before. */
   use(nonce: string, madeAtMs: number, count: number): boolean {
     const used = this.#used.get(nonce);
     if (used !== undefined) return useOf(used, count);
@@ -48,7 +48,7 @@ export class NonceCounts {
     return true;
   }
 
-  /** Removes what was made before, as far as it stands at the front; the rest goes later. */
+  /** Evicts nonces created before `timeMs`. It stops at the first newer one; the rest are evicted later. */
   forgetBefore(timeMs: number): void {
     for (const used of this.#used.values()) {
       if (used.madeAtMs >= timeMs) return;
@@ -68,7 +68,7 @@ export class NonceCounts {
 function useOf(used: Used, count: number): boolean {
   const ahead = count - used.highest;
   if (ahead > 0) {
-    // A shift by 32 is a shift by 0.
+    // JavaScript treats a shift by 32 as a shift by 0.
     used.window = ahead >= WINDOW ? 1 : (used.window << ahead) | 1;
     used.highest = count;
     return true;

@@ -1,4 +1,4 @@
-/** What the node service and people ask of a running engine, over its local socket. */
+/** RPC methods on the engine's admin socket, used by the node service and by operators. */
 import type { RpcMethods, RpcParams } from '../../../cluster/base/local-rpc.js';
 import { sipErrors } from '../errors.js';
 import type { ControlServer } from '../control/control-server.js';
@@ -14,11 +14,11 @@ export interface AdminParts {
   readonly trace: LadderTrace;
   readonly lag: LoopLag;
   readonly continuity: ContinuityStatus | undefined;
-  /** Of a service address, by its id. */
+  /** Returns the IP address of a service address ID. */
   readonly findAddress: (addressId: string) => string | undefined;
 }
 
-/** How the way to the partner is. */
+/** Status of replication to the partner. */
 export interface ContinuityStatus {
   state(): string;
   counters(): object;
@@ -40,7 +40,7 @@ function optional<T>(params: RpcParams, field: string, read: (params: RpcParams,
   return params[field] === undefined ? {} : { [field]: read(params, field) };
 }
 
-/** The trace keeps its own limits; they are told to whoever exceeds them. */
+/** Starts a trace and reports the trace's own limit errors as invalid commands. */
 function startTrace(trace: LadderTrace, params: RpcParams): { readonly id: string } {
   try {
     const id = trace.start({
@@ -74,15 +74,15 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       ),
     letGo: (params) => {
       const addressId = textOf(params, 'addressId');
-      if (!engine.letGo(addressId, numberOf(params, 'generation'))) return {};
-      // Left open, they would meet what phones have said to the partner meanwhile when the address is here again: neither side
-      // knows the other's numbers then, and both repeat themselves for a minute (measured).
+      if (!engine.release(addressId, numberOf(params, 'generation'))) return {};
+      // Close the address's connections. Otherwise, when the address returns, their TCP sequence numbers conflict with
+      // what the phones sent to the partner meanwhile, and both sides retransmit for a minute (measured).
       const address = parts.findAddress(addressId);
       if (address !== undefined) transport.dropConnectionsOf(address);
       return {};
     },
     forgetLeft: (params) => {
-      engine.forgetLeft(textOf(params, 'addressId'), numberOf(params, 'generation'));
+      engine.forgetReleased(textOf(params, 'addressId'), numberOf(params, 'generation'));
       return {};
     },
     startTrace: (params) => startTrace(trace, params),

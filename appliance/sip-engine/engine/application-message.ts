@@ -1,6 +1,6 @@
 /**
- * What an application wants sent: the SIP text of a control command, taken apart. The application has the secret and
- * is trusted, but it passes on what callers sent it, so no header of it may become two lines.
+ * Parses the SIP text in an application's control command. The application is authenticated and trusted, but it
+ * forwards data from callers, so header values are sanitised against header injection.
  */
 import { codeAt } from '../message/code-at.js';
 import { findHeaderName } from '../message/header-names.js';
@@ -8,7 +8,7 @@ import { isAllOf, TOKEN, trimBlanks } from '../message/sip-characters.js';
 import { toWireText } from '../message/wire-text.js';
 
 export interface ApplicationHeader {
-  /** In its usual spelling. */
+  /** In canonical spelling. */
   readonly name: string;
   /** Wire text on one line. */
   readonly value: string;
@@ -26,18 +26,21 @@ export interface ApplicationMessage {
   readonly body: Buffer;
 }
 
-/** drachtio-server drops these silently: the engine alone knows what belongs there. */
+/** Headers that only the engine may set. drachtio-server also drops them silently. */
 const OWNED_BY_ENGINE = new Set(['Via', 'Route', 'RSeq', 'Record-Route', 'Content-Length']);
 
-/** `x-Custom-thing` stays as it is, `custom-thing` becomes `Custom-Thing`, as drachtio-server writes them. */
-function usualSpelling(name: string): string {
+/**
+ * Canonicalises a header name as drachtio-server does: `custom-thing` becomes `Custom-Thing`, and `x-Custom-thing` is
+ * unchanged.
+ */
+function canonicalName(name: string): string {
   const known = findHeaderName(name);
   if (known !== undefined) return known.name;
   if (/^[XP]-/i.test(name)) return name;
   return name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 }
 
-/** Line ends and other control characters would make further headers of one (header injection). */
+/** Replaces line breaks and other control characters with spaces to prevent header injection. */
 function onOneLine(value: string): string {
   let clean = '';
   for (let index = 0; index < value.length; index += 1) {
@@ -58,9 +61,9 @@ function needsCleaning(value: string): boolean {
 function headerOf(line: string): ApplicationHeader | undefined {
   const colon = line.indexOf(':');
   const written = trimBlanks(line.slice(0, Math.max(colon, 0)));
-  // A name that is none is skipped, as drachtio-server does: a typo in an application must not cost a call.
+  // Skip an invalid header name, as drachtio-server does: a typo in an application must not fail a call.
   if (!isAllOf(written, TOKEN)) return undefined;
-  const name = usualSpelling(written);
+  const name = canonicalName(written);
   if (OWNED_BY_ENGINE.has(name)) return undefined;
   const value = trimBlanks(line.slice(colon + 1));
   return { name, value: toWireText(needsCleaning(value) ? onOneLine(value) : value) };
@@ -79,12 +82,12 @@ function startLineOf(line: string): Pick<ApplicationMessage, 'method' | 'uri' | 
 }
 
 /**
- * Of a request outside of dialogs: the address of ours to send it from, so that all dialogs of a call are of one service
- * address and move with it. It is for the engine alone and goes no further.
+ * Header that selects the local address from which an out-of-dialog request is sent, so that all dialogs of a call
+ * belong to one service address and move together. The engine strips it before sending.
  */
 export const SEND_FROM = 'X-Send-From';
 
-/** Never throws: what the start line is worth is for the caller to judge. */
+/** Splits the text into start line, headers and body. Never throws; the caller must validate the start line. */
 export function parseApplicationMessage(text: string): ApplicationMessage {
   const bodyStart = text.indexOf('\r\n\r\n');
   const section = bodyStart < 0 ? text : text.slice(0, bodyStart);
@@ -99,7 +102,7 @@ export function parseApplicationMessage(text: string): ApplicationMessage {
   return { startLine, ...startLineOf(startLine), headers, body };
 }
 
-/** The first value of a header, by its usual spelling. */
+/** Returns the first value of a header. `name` must be in canonical spelling. */
 export function findApplicationHeader(
   message: Pick<ApplicationMessage, 'headers'>,
   name: string,

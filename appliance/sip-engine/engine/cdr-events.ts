@@ -1,15 +1,9 @@
 /**
- * Call record events as drachtio-server has them (facts: CDR): attempt, start and stop of each INVITE, each to one
- * application that asked for it. Unlike there, every attempt gets its stop, also when the caller gives up before
- * anybody answered.
+ * Emits drachtio-server's CDR events: attempt, start and stop for each INVITE, each sent to one subscribed application.
+ * Unlike in drachtio-server, every attempt gets a stop, even if the caller cancels before any response.
  */
 import type { ApplicationRouter } from '../control/application-router.js';
-import {
-  writeCdrAttempt,
-  writeCdrStart,
-  writeCdrStop,
-  type CallRecordRole,
-} from '../control/control-reply.js';
+import { writeCdrAttempt, writeCdrStart, writeCdrStop, type CdrRole } from '../control/control-reply.js';
 import type { ControlReply } from '../control/control-framing.js';
 import { canonicalText } from '../message/canonical-text.js';
 import type { SipMessage } from '../message/sip-message.js';
@@ -23,42 +17,42 @@ export type StopReason =
   | 'ack-timeout'
   | 'system-initiated-termination';
 
-export interface CallRecordsOptions {
+export interface CdrWriterOptions {
   readonly isOn: boolean;
   readonly router: ApplicationRouter<EngineApplication>;
   readonly wallMs: () => number;
 }
 
 type Source = 'network' | 'application';
-/** A message, of which a text is only made when somebody wants the record; or what was sent. */
+/** A parsed message, serialised only if an application subscribes to the event, or the bytes that were sent. */
 export type Recorded = SipMessage | Uint8Array;
 
 function textOf(recorded: Recorded): Uint8Array {
   return recorded instanceof Uint8Array ? recorded : canonicalText(recorded);
 }
 
-export class CallRecords {
-  readonly #options: CallRecordsOptions;
+export class CdrWriter {
+  readonly #options: CdrWriterOptions;
 
-  constructor(options: CallRecordsOptions) {
+  constructor(options: CdrWriterOptions) {
     this.#options = options;
   }
 
-  /** @param invite as it came or went */
+  /** @param invite The INVITE as received or sent. */
   attempt(source: Source, invite: Recorded): void {
-    this.#tell('cdr:attempt', (id, atMs) => writeCdrAttempt(id, { source, atMs, sip: textOf(invite) }));
+    this.#emit('cdr:attempt', (id, atMs) => writeCdrAttempt(id, { source, atMs, sip: textOf(invite) }));
   }
 
-  start(source: Source, role: CallRecordRole, success: Recorded): void {
-    this.#tell('cdr:start', (id, atMs) => writeCdrStart(id, { source, atMs, sip: textOf(success) }, role));
+  start(source: Source, role: CdrRole, success: Recorded): void {
+    this.#emit('cdr:start', (id, atMs) => writeCdrStart(id, { source, atMs, sip: textOf(success) }, role));
   }
 
-  /** @param last the BYE, the refusal, or the INVITE when it was cancelled */
+  /** @param last The BYE, the error response, or the INVITE if it was cancelled. */
   stop(source: Source, reason: StopReason, last: Recorded): void {
-    this.#tell('cdr:stop', (id, atMs) => writeCdrStop(id, { source, atMs, sip: textOf(last) }, reason));
+    this.#emit('cdr:stop', (id, atMs) => writeCdrStop(id, { source, atMs, sip: textOf(last) }, reason));
   }
 
-  #tell(verb: string, write: (messageId: string, atMs: number) => ControlReply): void {
+  #emit(verb: string, write: (messageId: string, atMs: number) => ControlReply): void {
     if (!this.#options.isOn) return;
     const application = this.#options.router.findApplication({ verb });
     if (application === undefined) return;

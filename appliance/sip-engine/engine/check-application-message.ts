@@ -1,4 +1,4 @@
-/** Whether what an application wants sent can be sent; the texts are those of drachtio-server. Pure. */
+/** Validates messages that applications want to send. The error texts match drachtio-server's. Pure. */
 import { CONTROL_TEXTS, invalidHeaderText, invalidRequestUriText } from '../control/control-texts.js';
 import { parseCallId } from '../message/header-values.js';
 import { parseNameAddress } from '../message/name-address.js';
@@ -8,14 +8,14 @@ import { findUriScheme, parseSipUri } from '../message/sip-uri.js';
 import { findApplicationHeader, type ApplicationMessage } from './application-message.js';
 import { findContentType } from './header-rules.js';
 
-/** A Request-URI that can stand in a start line; of a SIP URI also that it is a good one. */
+/** Checks that the URI is safe in a start line and, for a SIP URI, that it is valid. */
 function isRequestUri(uri: string): boolean {
   const scheme = findUriScheme(uri);
   if (scheme === undefined || !isAllOf(uri, URI)) return false;
   return (scheme !== 'sip' && scheme !== 'sips') || ignoringSyntax(() => parseSipUri(uri)) !== undefined;
 }
 
-/** The first of the headers that name a dialog which cannot be read: no answer to it would be recognised. */
+/** Returns the first unparsable dialog-identifying header. Responses to such a request could not be matched. */
 function findUnreadableIdentity(message: ApplicationMessage): string | undefined {
   const readers = [
     ['From', (value: string) => parseNameAddress(value, 'From')],
@@ -29,7 +29,10 @@ function findUnreadableIdentity(message: ApplicationMessage): string | undefined
   return undefined;
 }
 
-/** Of a request outside of dialogs. @returns what to tell the application */
+/**
+ * Validates an out-of-dialog request.
+ * @returns The error text for the application, or undefined if the request is valid.
+ */
 export function findNewProblem(message: ApplicationMessage): string | undefined {
   const isGood = isAllOf(message.method, TOKEN) && isRequestUri(message.uri);
   if (!isGood) return invalidRequestUriText(message.startLine);
@@ -37,12 +40,12 @@ export function findNewProblem(message: ApplicationMessage): string | undefined 
   return header === undefined ? findBodyProblem(message) : invalidHeaderText(header);
 }
 
-/** Of a request in a dialog. */
+/** Validates an in-dialog request. */
 export function findInDialogProblem(message: ApplicationMessage): string | undefined {
   return isAllOf(message.method, TOKEN) ? findBodyProblem(message) : invalidRequestUriText(message.startLine);
 }
 
-/** A body of which nobody can say what it is. */
+/** Returns an error text if the message has a body whose content type cannot be determined. */
 export function findBodyProblem(message: ApplicationMessage): string | undefined {
   const { body, headers } = message;
   const isTyped = body.length === 0 || findContentType(headers, body) !== undefined;

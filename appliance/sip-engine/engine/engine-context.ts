@@ -1,4 +1,4 @@
-/** What the parts of the engine share. Made once by sip-engine.ts; every part holds it and none changes it. */
+/** State shared by the parts of the engine. sip-engine.ts creates it once, and no part modifies it. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
@@ -18,7 +18,7 @@ import { createBranchSource } from '../transaction/transaction-key.js';
 import type { TransactionLayer } from '../transaction/transaction-layer.js';
 import type { Wire } from '../transaction/transaction-port.js';
 import type { SipFlow } from '../transport/sip-flow.js';
-import type { CallRecords } from './cdr-events.js';
+import type { CdrWriter } from './cdr-events.js';
 import type { LocalIdentities } from './local-identity.js';
 import type { OutboundRoutes } from './uac/outbound-routes.js';
 import type { RelayMark } from './uas/relay-mark.js';
@@ -26,28 +26,28 @@ import type { RelayMark } from './uas/relay-mark.js';
 export type ServerTx = ServerTransaction<SipMessage, SipFlow>;
 export type ClientTx = ClientTransaction<SipMessage, SipFlow>;
 
-/** What an application has to be so that the engine can serve it: a control connection, or one in a test. */
+/** What the engine needs from an application: a control connection or a test double. */
 export type EngineApplication = Pick<ControlConnection, 'id' | 'tags' | 'hasRoute' | 'send' | 'newMessageId'>;
 
 export interface EngineSettings {
   readonly t1Ms: number;
   readonly t2Ms: number;
-  /** Requests of more bytes go over TCP where there is a way; 0: never. */
+  /** Requests larger than this many bytes use TCP if it is available. 0 disables the switch. */
   readonly mtu: number;
   readonly natDetection: boolean;
   readonly sessionTimers: SessionTimerPolicy;
   readonly dialogsMax: number;
-  /** How long a request waits for an application that stands in for one that is gone. */
+  /** How long a request waits for a successor after its application has disconnected. */
   readonly pendingInviteMs: number;
   readonly fallback?: FallbackConfig;
-  /** Hosts, addresses and networks where no phone is. */
+  /** Hosts, addresses and networks of peers that are not phones. */
   readonly peers?: readonly string[];
   readonly outboundProxy?: string;
   readonly server?: string;
   readonly userAgent?: string;
 }
 
-/** One message from the network and where it came from. */
+/** The source, size and time of a received message. */
 export interface Arrival {
   readonly flow: SipFlow;
   readonly bytes: number;
@@ -68,27 +68,29 @@ export interface EngineContext {
   readonly router: ApplicationRouter<EngineApplication>;
   readonly routes: OutboundRoutes;
   readonly publisher: SnapshotPublisher;
-  readonly records: CallRecords;
+  readonly records: CdrWriter;
   readonly names: EngineNames;
   readonly relayMark: RelayMark;
 }
 
-/** Everything random that the engine shows to the world. */
+/** Generates the random identifiers that the engine sends: IDs, tags, branches, Call-IDs and sequence numbers. */
 export class EngineNames {
   readonly #rng: Rng;
   readonly #branches = new Map<string, () => string>();
 
-  /** @param rng the system's; a seeded one only in tests */
+  /** @param rng The system generator. Use a seeded one only in tests. */
   constructor(rng: Rng) {
     this.#rng = rng;
   }
 
-  /** Of transactions, for applications. */
+  /** Returns a transaction ID for applications. */
   id(): string {
     return uuidV4(this.#rng);
   }
 
-  /** Begins with the service address, so that a stray request can be attributed to it (facts: names). */
+  /**
+   * Returns a tag prefixed with the service address ID, so that an unmatched request can be attributed to its address.
+   */
   tag(addressId: string): string {
     return `${addressId}-${this.#hex(8)}`;
   }
@@ -110,12 +112,12 @@ export class EngineNames {
     return this.#hex(16);
   }
 
-  /** First CSeq of a request, and first RSeq: below 2^31 with room for a long call (RFC 3261 8.1.1.5). */
+  /** Returns an initial CSeq or RSeq, far enough below 2^31 for a long call (RFC 3261 8.1.1.5). */
   sequence(): number {
     return this.#rng.integer(1, 100_000_000);
   }
 
-  /** Seconds for Retry-After where two sides must not try again at the same time (RFC 3261 14.2). */
+  /** Returns a random Retry-After in seconds, so that the two sides do not retry simultaneously (RFC 3261 14.2). */
   retrySeconds(): number {
     return this.#rng.integer(0, 10);
   }
@@ -133,7 +135,7 @@ export function arrivalMeta(
   return { source: 'network', bytes, protocol, address, port, atMs };
 }
 
-/** Of what we sent: echoed requests show our own address, echoed responses that of the peer. */
+/** Builds the metadata of a sent message. Echoed requests show the local address; echoed responses show the peer's. */
 export function sentMeta(
   flow: SipFlow,
   bytes: number,

@@ -1,4 +1,4 @@
-/** What drachtio-server does with headers of applications (facts: header rules), as small pure functions. */
+/** Pure functions that transform applications' headers the way drachtio-server does. */
 import type { MessageBuilder } from '../message/message-builder.js';
 import { codeAt } from '../message/code-at.js';
 import type { SessionDescription } from '../dialog/dialog.js';
@@ -7,12 +7,15 @@ import { TRANSPORT_PARAM, type LocalIdentity } from './local-identity.js';
 import type { ApplicationHeader } from './application-message.js';
 
 const LOCALHOST = '@localhost';
-/** Only where an application means us: From, To, Contact, P-Asserted-Identity. */
+/** Headers in which `localhost` stands for the engine's own address. */
 const LOCALHOST_HEADERS = new Set(['From', 'To', 'Contact', 'P-Asserted-Identity']);
-/** Those of one address that go out as the application gave them, From and To apart. */
+/** Single-address headers that are sent as the application supplied them. From and To are handled separately. */
 const ADDRESS_HEADERS = new Set(['Contact', 'P-Asserted-Identity', 'Refer-To', 'Referred-By']);
 
-/** `sip:100@localhost` -> `sip:100@10.77.0.11:5060`; a host that only begins so is somebody else's. */
+/**
+ * Replaces `localhost` with our address: `sip:100@localhost` -> `sip:100@10.77.0.11:5060`. Hosts that merely start with
+ * `localhost` are unchanged.
+ */
 export function withLocalhost(value: string, hostPort: string): string {
   if (!value.includes(LOCALHOST)) return value;
   let out = '';
@@ -27,14 +30,14 @@ export function withLocalhost(value: string, hostPort: string): string {
   return out + value.slice(from);
 }
 
-/** Our own port replaces the one that stands behind `localhost`. */
+/** Skips the port after `localhost`, which our own port replaces. */
 function endOfPort(value: string, colon: number): number {
   let end = colon + 1;
   while (codeAt(value, end) >= 0x30 && codeAt(value, end) <= 0x39) end += 1;
   return end;
 }
 
-/** Splits `"Name" <uri>;params` or `uri;params` behind the address. */
+/** Returns the index where the parameters start in `"Name" <uri>;params` or `uri;params`. */
 function endOfAddress(value: string): number {
   const close = value.lastIndexOf('>');
   if (close >= 0) return close + 1;
@@ -42,21 +45,23 @@ function endOfAddress(value: string): number {
   return semicolon < 0 ? value.length : semicolon;
 }
 
-/** `sip:a@b;expires=60` -> `<sip:a@b>;expires=60`. A list stays: its commas might be those of a URI. */
+/**
+ * `sip:a@b;expires=60` -> `<sip:a@b>;expires=60`. A list is left unchanged, because its commas might belong to a URI.
+ */
 function inBrackets(value: string): string {
   if (value === '*' || value.includes('<') || value.includes(',')) return value;
   const end = endOfAddress(value);
   return `<${trimBlanks(value.slice(0, end))}>${value.slice(end)}`;
 }
 
-/** A Contact that is ours has to lead back the way the request goes: without it a phone on TLS sends its BYE by UDP. */
+/** Adds the request's transport to our Contact. Without it a TLS phone would send its BYE over UDP. */
 function withTransport(value: string, param: string): string {
   return param === '' || /;transport=/i.test(value) ? value : value.replace('>', `${param}>`);
 }
 
 /**
- * The headers of an application as they go to the network. drachtio-server puts addresses into brackets; of one
- * without them that holds a `?`, nobody knows where it ends (RFC 3261 20), and a strict peer refuses it.
+ * Prepares an application's headers for sending. Addresses are put in angle brackets, as in drachtio-server: a bare URI
+ * containing `?` is ambiguous (RFC 3261 20) and strict peers reject it.
  */
 export function wireHeaders(
   headers: readonly ApplicationHeader[],
@@ -73,7 +78,7 @@ export function wireHeaders(
   });
 }
 
-/** The value of the parameter `tag` of a From or To as the application wrote it; undefined also when it is no token. */
+/** Returns the `tag` parameter of an application's From or To, or undefined if it is missing or not a token. */
 export function tagOf(value: string): string | undefined {
   for (const param of value.slice(endOfAddress(value)).split(';')) {
     const [name = '', tag] = param.split('=');
@@ -83,7 +88,7 @@ export function tagOf(value: string): string | undefined {
   return undefined;
 }
 
-/** Puts the URI into brackets, so that parameters behind it are the header's, and removes a tag. */
+/** Removes the tag and puts the URI in angle brackets, so that following parameters belong to the header. */
 export function withoutTag(value: string): string {
   const end = endOfAddress(value);
   const address = trimBlanks(value.slice(0, end));
@@ -100,7 +105,7 @@ export function withTag(value: string, tag: string | undefined): string {
   return tag === undefined ? withoutTag(value) : `${withoutTag(value)};tag=${tag}`;
 }
 
-/** drachtio-server's rule: what begins like SDP is SDP. */
+/** Returns the content type. As in drachtio-server, a body that starts with `v=0` defaults to SDP. */
 export function findContentType(
   headers: readonly ApplicationHeader[],
   body: Buffer,
@@ -111,7 +116,7 @@ export function findContentType(
   return isSdp ? { value: 'application/sdp', isGiven: false } : undefined;
 }
 
-/** The session that a message of ours describes; undefined without a body. */
+/** Returns the session description of an outgoing message, or undefined if it has no body. */
 export function describeBody(
   headers: readonly ApplicationHeader[],
   body: Buffer,
@@ -121,7 +126,7 @@ export function describeBody(
   return { contentType, body: body.toString('latin1') };
 }
 
-/** Headers that somebody gave, apart from those that are not his to give. */
+/** Adds the given headers, except those named in `without`. */
 export function addGiven(
   builder: MessageBuilder,
   headers: readonly ApplicationHeader[],
@@ -141,7 +146,7 @@ export function addUnlessGiven(
   builder.add(name, value);
 }
 
-/** The message, with a Content-Type for its body where none was given. */
+/** Builds the message with its body, adding a Content-Type if none was given. */
 export function withBody(
   builder: MessageBuilder,
   headers: readonly ApplicationHeader[],

@@ -1,4 +1,7 @@
-/** Who we are on a flow: what Via, Contact and `localhost` say, and which service address it belongs to. */
+/**
+ * The engine's local identity on a flow: the address used in Via, Contact and for `localhost`, and its service address
+ * ID.
+ */
 import { isIPv6 } from 'node:net';
 import type { SipListen } from '../config/engine-config.js';
 import { NetworkSet } from '../transport/network-set.js';
@@ -7,7 +10,7 @@ import type { SipFlow, SipProtocol } from '../transport/sip-flow.js';
 export interface LocalIdentity {
   readonly addressId: string;
   readonly protocol: SipProtocol;
-  /** `10.77.0.11:5060`, an IPv6 address in brackets. */
+  /** For example `10.77.0.11:5060`. IPv6 addresses are in brackets. */
   readonly hostPort: string;
 }
 
@@ -22,7 +25,7 @@ interface Identities {
   readonly localNets: NetworkSet;
 }
 
-/** Of listens that have no id, which have no partner either. */
+/** Address ID for sockets that have none. They are not shared with a partner. */
 export const UNNAMED_ADDRESS = 'x';
 
 function hostPortText(address: string, port: number): string {
@@ -46,8 +49,8 @@ export class LocalIdentities {
   readonly #isHeld: (address: string) => boolean;
 
   /**
-   * @param listens as they were opened, with their real ports
-   * @param isHeld whether an address of ours is on this machine now, and not on the partner
+   * @param listens The open sockets, with their actual ports.
+   * @param isHeld Whether one of our addresses is currently on this node rather than the partner.
    */
   constructor(listens: readonly IdentityListen[], isHeld: (address: string) => boolean = () => true) {
     this.#listens = listens;
@@ -67,7 +70,7 @@ export class LocalIdentities {
     return found.localNets.has(flow.remoteAddress) ? found.inside : found.outside;
   }
 
-  /** `udp/10.77.0.11:5060`, as applications are told. */
+  /** Endpoints as reported to applications, such as `udp/10.77.0.11:5060`. */
   get internalHostPorts(): readonly string[] {
     return this.#listens.map(({ protocol, address, port }) => `${protocol}/${hostPortText(address, port)}`);
   }
@@ -79,17 +82,17 @@ export class LocalIdentities {
     );
   }
 
-  /** The first address of ours with this protocol that `fits`. */
+  /** Returns the first local address for the protocol that satisfies `fits`. */
   findAddress(protocol: SipProtocol, fits: (address: string) => boolean): string | undefined {
     return this.#listens.find((listen) => listen.protocol === protocol && fits(listen.address))?.address;
   }
 
-  /** Service addresses, here or at the partner. */
+  /** IDs of all addresses, whether held by this node or the partner. */
   get addressIds(): readonly string[] {
     return [...new Set(this.#listens.map(({ addressId }) => addressId ?? UNNAMED_ADDRESS))];
   }
 
-  /** Where we listen at this service address with this protocol. */
+  /** Returns the listening endpoint for a service address and protocol. */
   findListen(
     addressId: string,
     protocol: SipProtocol,
@@ -97,23 +100,23 @@ export class LocalIdentities {
     return this.#listens.find((listen) => listen.addressId === addressId && listen.protocol === protocol);
   }
 
-  /** A URI that leads to us or to our partner, whatever its user: `sip:...@10.77.0.11`. */
+  /** Checks whether the host and port are an endpoint of this engine or its partner. */
   isOurs(host: string, port: number): boolean {
     return this.#at(host, port).length > 0;
   }
 
-  /** What is sent there comes back to this process. */
+  /** Checks whether a message sent to the host and port would come back to this process. */
   isHere(host: string, port: number): boolean {
     return this.#at(host, port).some(({ address }) => this.#isHeld(address));
   }
 
-  /** Whether the address of ours is on this machine now, and not on the partner. */
+  /** Checks whether one of our addresses is currently on this node rather than the partner. */
   holds(address: string): boolean {
     return this.#isHeld(address);
   }
 
-  /** The same of a service address by its id. */
-  holdsHome(addressId: string): boolean {
+  /** Like `holds`, by service address ID. */
+  holdsAddressId(addressId: string): boolean {
     return this.#listens.some(
       (listen) => (listen.addressId ?? UNNAMED_ADDRESS) === addressId && this.#isHeld(listen.address),
     );
@@ -134,13 +137,13 @@ export const TRANSPORT_PARAM: Readonly<Record<SipProtocol, string>> = {
 };
 
 /**
- * A Contact that reaches us the way the flow does.
- * @param peer a URI of the other side: whoever is called by a sips URI has one himself (RFC 3261 8.1.1.8, 12.1.1)
+ * Builds a Contact URI with the identity's address and transport.
+ * @param peer The remote URI. If it is sips, the Contact must be sips too (RFC 3261 8.1.1.8, 12.1.1).
  */
 export function contactUri({ hostPort, protocol }: LocalIdentity, peer = '', user = ''): string {
-  const place = `${user === '' ? '' : `${user}@`}${hostPort}`;
+  const authority = `${user === '' ? '' : `${user}@`}${hostPort}`;
   const isSecure = protocol === 'tls' && peer.startsWith('sips:');
-  return isSecure ? `sips:${place}` : `sip:${place}${TRANSPORT_PARAM[protocol]}`;
+  return isSecure ? `sips:${authority}` : `sip:${authority}${TRANSPORT_PARAM[protocol]}`;
 }
 
 export function viaValue(identity: LocalIdentity, branch: string): string {

@@ -1,4 +1,7 @@
-/** What the transaction layer needs of messages (transaction-port.ts): keys, and the three messages it sends itself. */
+/**
+ * Message operations for the transaction layer (transaction-port.ts): key fields, and building ACK, CANCEL and 100
+ * Trying.
+ */
 import { MessageBuilder } from '../message/message-builder.js';
 import { parseSipMessage } from '../message/parse-sip-message.js';
 import type { SipMessage } from '../message/sip-message.js';
@@ -9,7 +12,10 @@ import type { MessageAccess } from '../transaction/transaction-port.js';
 
 const MAX_FORWARDS = '70';
 
-/** @throws SipSyntaxError when the bytes, which this engine made or has checked before, are no message */
+/**
+ * Parses bytes that this engine built or has already validated.
+ * @throws SipSyntaxError if they are not a SIP message.
+ */
 export function parseOwnMessage(bytes: Buffer): SipMessage {
   const parsed = parseSipMessage(bytes);
   if (parsed.kind !== 'message') throw new SipSyntaxError('a stored message is unreadable');
@@ -30,12 +36,12 @@ function keyFields(message: SipMessage): KeyFields {
     fromTag: message.from.tag,
     toTag: message.to.tag,
     requestUri: message.requestUri,
-    // Only what comes without a branch of its own is told apart by it.
+    // The top Via is part of the key only if the branch is not unique.
     topVia: hasUniqueBranch(via) ? '' : viaText(via),
   };
 }
 
-/** With the Via, Route, From, Call-ID and CSeq number of its INVITE, without the rest. */
+/** Starts an ACK or CANCEL with only the Via, Route, From, Call-ID and CSeq number of its INVITE. */
 function fromInvite(invite: SipMessage, method: 'ACK' | 'CANCEL', to: SipMessage): MessageBuilder {
   return MessageBuilder.request(method, invite.requestUri)
     .add('Via', viaText(invite.via))
@@ -47,7 +53,7 @@ function fromInvite(invite: SipMessage, method: 'ACK' | 'CANCEL', to: SipMessage
     .add('CSeq', `${String(invite.cseq.number)} ${method}`);
 }
 
-/** The CANCEL of an INVITE of ours (RFC 3261 9.1), with headers of the application such as Reason. */
+/** Builds the CANCEL for an outgoing INVITE (RFC 3261 9.1), with application headers such as Reason. */
 export function makeCancel(
   invite: SipMessage,
   headers: readonly { readonly name: string; readonly value: string }[] = [],

@@ -1,9 +1,9 @@
 /**
- * The engine between the network and its applications: takes messages apart, runs transactions and dialogs, and gives
- * each request to whoever handles it. It opens nothing and listens to nothing; main.ts wires it.
+ * The SIP engine core between the network and its applications: parses messages, runs transactions and dialogs, and
+ * delivers each request to its handler. It opens no sockets; main.ts wires it up.
  *
- * Invariants: what comes from the network is checked and written anew before an application sees it; an application
- * that dies costs no dialog; nothing that anybody sends makes it throw.
+ * Invariants: network input is validated and rewritten before an application sees it; an application crash loses no
+ * dialog; no input makes the engine throw.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -28,7 +28,7 @@ import { TransactionLayer, type TransactionCounts } from '../transaction/transac
 import type { Transaction, TransactionUser, Wire } from '../transaction/transaction-port.js';
 import type { TransactionSettings } from '../transaction/transaction-step.js';
 import type { SipFlow } from '../transport/sip-flow.js';
-import { CallRecords } from './cdr-events.js';
+import { CdrWriter } from './cdr-events.js';
 import { ClientAcks } from './uac/client-acks.js';
 import { ClientRequests } from './uac/client-requests.js';
 import { ClientResponses } from './uac/client-responses.js';
@@ -48,7 +48,7 @@ import type { LocalIdentities } from './local-identity.js';
 import { makeMessageAccess, parseOwnMessage } from './message-access.js';
 import { OutboundRoutes, type FlowSource, type OutboundRoutesOptions } from './uac/outbound-routes.js';
 import { RelayMark } from './uas/relay-mark.js';
-import { refuseStateless, responseFlow } from './uas/reject-stateless.js';
+import { rejectStateless, responseFlow } from './uas/reject-stateless.js';
 import { ServerAnswers } from './uas/server-answers.js';
 import type { Gatekeeper } from './uas/new-requests.js';
 import { ServerRequests } from './uas/server-requests.js';
@@ -63,7 +63,7 @@ export interface SipEngineOptions {
   readonly transactionsMax: number;
   readonly bindingsMax: number;
   readonly cdrs: boolean;
-  /** Messages go out here. */
+  /** Sends outgoing messages. */
   readonly wire: Wire<SipFlow>;
   readonly flows: FlowSource;
   readonly identities: LocalIdentities;
@@ -73,14 +73,14 @@ export interface SipEngineOptions {
   readonly heldMs: number;
   readonly tryingHeldMs: number;
   /**
-   * Of 16 bytes or more: by it the engine recognises the Route of calls that it proxied. Random when absent, which
-   * ends the signalling of these calls with this process; a partner that is to go on with them, or to take a request
-   * from this engine, needs the same one.
+   * Key of at least 16 bytes by which the engine recognises the Route of calls it proxied. If absent, a random key is
+   * used and the signalling of those calls does not survive this process. The partner needs the same key to continue
+   * them or to accept relayed requests.
    */
   readonly proxyKey?: Buffer;
-  /** Asked before a new request goes to an application. */
+  /** Consulted before a new request is delivered to an application. */
   readonly gatekeeper?: Gatekeeper;
-  /** Told of what was refused or dropped before it became a request, for the counters. */
+  /** Metrics callback for messages rejected or dropped before a transaction is created. */
   readonly onRefused?: (why: string, flow: SipFlow) => void;
 }
 
@@ -90,13 +90,13 @@ export interface EngineCounts {
   readonly transactions: TransactionCounts;
   readonly clientRequests: number;
   readonly proxyBranches: number;
-  /** Calls that went on without an application, since the start. */
+  /** Number of calls sent to a fallback route since start-up. */
   readonly relayed: number;
   readonly held: { readonly ack: number; readonly alone: number };
 }
 
 const PROXY_KEY_BYTES = 32;
-/** Of the transactions, kept for what belongs to calls that exist. */
+/** Share of the transaction limit reserved for existing calls. */
 const RESERVED_SHARE = 0.1;
 
 export class SipEngine {
@@ -111,7 +111,7 @@ export class SipEngine {
   readonly #dialogs: DialogCommands;
   readonly #proxies: ProxyCalls;
   readonly #relay: StatelessRelay;
-  /** The message that is being dealt with: the layer calls back synchronously. */
+  /** The message being processed. The transaction layer calls back synchronously. */
   #arrival: Arrival | undefined;
 
   constructor(options: SipEngineOptions) {
@@ -158,8 +158,9 @@ export class SipEngine {
   }
 
   /**
-   * A message from the network. Never throws.
-   * @param problem of a stream that cannot be framed (RFC 3261 18.3): these are its headers, to be answered 400
+   * Processes a message from the network. Never throws.
+   * @param problem Set if the stream could not be framed (RFC 3261 18.3). `bytes` then holds the headers, and the
+   *   response is 400.
    */
   receive(bytes: Buffer, flow: SipFlow, problem?: string): void {
     this.#arrival = { flow, bytes: bytes.length, atMs: this.#options.clock.wallMs() };
@@ -174,7 +175,7 @@ export class SipEngine {
 
   onApplicationAuthenticated(application: EngineApplication): void {
     this.#context.router.add(application);
-    // In-dialog requests need no route; whoever has the tags may be waited for.
+    // In-dialog requests need no route, so any that wait for these tags can be delivered now.
     this.#servers.onApplicationReady();
   }
 
@@ -221,35 +222,41 @@ export class SipEngine {
   }
 
   /**
-   * Goes on with what the partner had under a service address (continuity.md rules 2 and 11).
-   * @param isUntaken the partner had not taken over yet what this engine had let go
-   * @throws SIP_STALE_GENERATION, or what the store says when it cannot be read
+   * Takes over the partner's calls on a service address (continuity.md rules 2 and 11).
+   * @param isUntaken The partner had not yet taken over the calls that this engine released.
+   * @throws SIP_STALE_GENERATION, or the store's error if it cannot be read.
    */
   takeOver(addressId: string, generation: number, isUntaken = false): Promise<TakeoverReport> {
     return this.#takeover.run(addressId, generation, isUntaken ? 'untakingPartner' : 'partner');
   }
 
-  /** Called again and again, so that a takeover knows since when an address has been here. */
-  lookForAddresses(): void {
-    this.#takeover.lookForAddresses();
+  /** Polls which addresses this node holds, so that a takeover knows when an address arrived. */
+  pollAddresses(): void {
+    this.#takeover.pollAddresses();
   }
 
-  /** The address has gone to the partner in this generation. @returns false: it is here again */
-  letGo(addressId: string, generation: number): boolean {
-    return this.#takeover.letGo(addressId, generation);
+  /**
+   * Releases an address that moved to the partner in the given generation.
+   * @returns false if the address has already returned.
+   */
+  release(addressId: string, generation: number): boolean {
+    return this.#takeover.release(addressId, generation);
   }
 
-  /** The partner goes on with all that this engine had let go. */
-  forgetLeft(addressId: string, generation: number): void {
-    this.#takeover.forgetLeft(addressId, generation);
+  /** Drops the released calls once the partner has taken them over. */
+  forgetReleased(addressId: string, generation: number): void {
+    this.#takeover.forgetReleased(addressId, generation);
   }
 
-  /** Goes on with what this engine had when its process died, as soon as the store can be read. @see Takeover.resume */
+  /**
+   * Restores this engine's calls after a restart, as soon as the store is readable.
+   * @see Takeover.resume
+   */
   resume(addressId: string): Promise<TakeoverReport> {
     return this.#takeover.resume(addressId);
   }
 
-  /** The store has lost what was written: everything again (ContinuityPort.onReset). */
+  /** Writes all records again after the store has lost them (`ContinuityPort.onReset`). */
   publishAll(): void {
     this.#keeper.publishAll();
     this.#servers.publishAll();
@@ -259,20 +266,23 @@ export class SipEngine {
     }
   }
 
-  /** A connection of a phone is gone. */
+  /** Updates bindings and pending requests after a SIP connection has closed. */
   onConnectionClosed(flow: SipFlow): void {
     if (flow.connectionId === undefined) return;
     this.#context.bindings.forgetConnection(flow.connectionId);
     this.#clients.onConnectionClosed(flow.connectionId);
   }
 
-  /** No new calls; resolves when no call is left. */
+  /** Rejects new calls and resolves when no call is left or `isOver` returns true. */
   async drain(isOver: () => boolean): Promise<void> {
     void this.#context.layer.drain();
     while (this.#context.dialogs.sizeOf('INVITE') > 0 && !isOver()) await this.#options.clock.sleep(200);
   }
 
-  /** As if the process had died: the one after it, or the partner, goes on with every call and every caller who rings. */
+  /**
+   * Stops as if the process had crashed, so that the next process or the partner resumes all established and ringing
+   * calls.
+   */
   close(): void {
     this.#context.publisher.close();
     this.#context.layer.close();
@@ -317,7 +327,7 @@ export class SipEngine {
       layer: this.#makeLayer(wheel),
       dialogs: new DialogTable(),
       routes: new OutboundRoutes({ clock, bindings, resolver, transport: flows, preferredFrom }),
-      records: new CallRecords({ isOn: this.#options.cdrs, router, wallMs: () => clock.wallMs() }),
+      records: new CdrWriter({ isOn: this.#options.cdrs, router, wallMs: () => clock.wallMs() }),
       names: new EngineNames(rng),
       relayMark: new RelayMark(proxyKey),
     };
@@ -344,16 +354,16 @@ export class SipEngine {
         if (transaction?.side === 'server') this.#failServer(transaction);
       },
       transactionsReserved: Math.floor(transactionsMax * RESERVED_SHARE),
-      // The engine sends its 100 itself, when the partner holds the INVITE.
+      // The engine sends 100 Trying itself, once the partner has stored the INVITE.
       settings: { ...transactionSettings, tryingMs: undefined },
     });
   }
 
-  /** A mistake of ours: that one request gets its answer, everything else goes on. */
+  /** Responds 500 after an internal error, so that only this request is affected. */
   #failServer(transaction: Transaction<SipMessage, SipFlow>): void {
     const request = transaction.side === 'server' ? this.#servers.findByTx(transaction) : undefined;
     if (request !== undefined)
-      this.#servers.refuse(request, { status: 500, reason: 'Server Internal Error' });
+      this.#servers.reject(request, { status: 500, reason: 'Server Internal Error' });
   }
 
   #makeUser(): TransactionUser<SipMessage, SipFlow> {
@@ -419,7 +429,7 @@ export class SipEngine {
     this.#reject({ kind: 'answer', status: 503, reason: 'Service Unavailable', headers }, request, flow);
   }
 
-  /** Answered without a transaction (RFC 3261 8.2.7), so that it costs nothing to be asked rubbish. */
+  /** Rejects a message without a transaction (RFC 3261 8.2.7), so that garbage consumes no state. */
   #reject(verdict: CheckVerdict, message: SipMessage | undefined, flow: SipFlow): void {
     if (verdict.kind === 'good') return;
     this.#options.onRefused?.(verdict.kind === 'drop' ? verdict.reason : String(verdict.status), flow);
@@ -427,11 +437,11 @@ export class SipEngine {
     const { status, reason } = verdict;
     const headers = (verdict.headers ?? []).map(([name, value]) => ({ name, value }));
     const toTag = this.#context.names.tag(this.#context.identities.of(flow).addressId);
-    const refusal = refuseStateless(message, flow, { status, reason, headers, toTag });
-    this.#options.wire.send(refusal.bytes, refusal.flow, { onSendError: () => undefined });
+    const rejection = rejectStateless(message, flow, { status, reason, headers, toTag });
+    this.#options.wire.send(rejection.bytes, rejection.flow, { onSendError: () => undefined });
   }
 
-  /** Who speaks in a dialog knows it. */
+  /** Releases held requests: an application that sends in a dialog evidently knows it. */
   #releaseHeld(dialogId: string): void {
     const dialog = this.#context.dialogs.findById(dialogId);
     if (dialog !== undefined) this.#servers.onAdopted(dialog);

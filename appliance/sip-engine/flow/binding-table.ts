@@ -1,18 +1,18 @@
 /**
- * Which way leads to a registered phone (RFC 5626, and drachtio-server's cache of connections): for each Contact that
- * an application has accepted, the flow its REGISTER came by. A request to that Contact takes that flow, also when
- * the Contact names a port nobody listens on, which is the rule for phones on TCP and TLS.
+ * Maps each Contact that an application accepted to the flow its REGISTER arrived on (RFC 5626; drachtio-server's
+ * connection cache). Requests to that Contact use the flow even if nothing listens on the Contact's port, which is
+ * normal for TCP and TLS phones.
  *
- * A phone that registers again from a new connection, or with the same account, instance and reg-id under a new
- * Contact, replaces its old way (RFC 5626 6). One that has registered at both service addresses has two ways, also while both are
- * here. Bounded; a binding ends at its expiry.
+ * A registration from a new connection, or with the same account, instance and reg-id under a new Contact, replaces the
+ * old binding (RFC 5626 6). A phone registered at both service addresses has two bindings, even while this node holds
+ * both. The table is bounded and bindings expire.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { unquote } from '../message/value-scanner.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 
 export interface Binding {
-  /** The Contact URI as registered, wire text. */
+  /** The Contact URI as registered, in wire text. */
   readonly contact: string;
   readonly addressId: string;
   readonly flow: SipFlow;
@@ -20,18 +20,18 @@ export interface Binding {
   /** `+sip.instance` with its brackets and quotes removed. */
   readonly instance?: string;
   readonly regId?: number;
-  /** Who has proved to be it when he registered; absent: nobody had to. */
+  /** The authenticated user. Absent if the registration needed no authentication. */
   readonly user?: string;
 }
 
 export interface BindingTableOptions {
   readonly clock: Clock;
   readonly bindingsMax: number;
-  /** One went, by expiry, replacement or removal. */
+  /** Called when a binding expires, is replaced or is removed. */
   readonly onRemoved?: (binding: Binding) => void;
 }
 
-/** user@host:port of a URI, without scheme and parameters: what a Contact and a Request-URI have in common. */
+/** Reduces a URI to user@host:port, the part that a Contact and a Request-URI have in common. */
 export function bindingKey(uri: string): string {
   const colon = uri.indexOf(':');
   const start = colon < 0 ? 0 : colon + 1;
@@ -43,25 +43,28 @@ export function bindingKey(uri: string): string {
   return uri.slice(start, end).toLowerCase();
 }
 
-/** @param params of a Contact */
+/**
+ * Returns the unquoted `+sip.instance` value.
+ * @param params The Contact's parameters.
+ */
 export function instanceOf(params: Readonly<Record<string, string | true>>): string | undefined {
   const instance = params['+sip.instance'];
   if (typeof instance !== 'string') return undefined;
   return instance.startsWith('"') ? unquote(instance) : instance;
 }
 
-function placeKey(contact: string, addressId: string): string {
+function contactKey(contact: string, addressId: string): string {
   return `${bindingKey(contact)}|${addressId}`;
 }
 
-/** Whatever port it names: phones on a connection may write that of the connection, which changes. */
+/** Key without the port: a TCP or TLS phone may put its connection's port in the Contact, and that port changes. */
 function hostKey(contact: string, addressId: string): string {
   return `${bindingKey(contact).replace(/:\d+$/, '')}|${addressId}`;
 }
 
 /**
- * A phone with several accounts has one instance, and its accounts differ in the user of the Contact. Everybody may
- * write the instance of a colleague, whose binding stays.
+ * Key of a device registration. It includes the Contact user because a phone with several accounts has one instance,
+ * and the authenticated user so that a forged instance cannot replace a colleague's binding.
  */
 function deviceKey({ contact, instance, regId, addressId, user = '' }: Binding): string | undefined {
   if (instance === undefined) return undefined;
@@ -71,14 +74,14 @@ function deviceKey({ contact, instance, regId, addressId, user = '' }: Binding):
 
 export class BindingTable {
   readonly #options: BindingTableOptions;
-  /** By Contact and service address. */
+  /** Keyed by Contact and service address. */
   readonly #byContact = new Map<string, Binding>();
-  /** A handful at most. */
+  /** Only a few entries. */
   readonly #addressIds = new Set<string>();
   readonly #byDevice = new Map<string, Binding>();
-  /** The newest of each user and host. */
+  /** The newest binding for each user and host. */
   readonly #byHost = new Map<string, Binding>();
-  /** Monotonic ms: when the clock is set, no phone is forgotten. */
+  /** Expiry in monotonic ms, so that a wall-clock step does not drop bindings. */
   readonly #expiresMs = new WeakMap<Binding, number>();
 
   constructor(options: BindingTableOptions) {
@@ -98,7 +101,7 @@ export class BindingTable {
     const before = device === undefined ? undefined : this.#byDevice.get(device);
     if (before !== undefined && bindingKey(before.contact) !== bindingKey(binding.contact))
       this.#drop(before);
-    const key = placeKey(binding.contact, binding.addressId);
+    const key = contactKey(binding.contact, binding.addressId);
     this.#addressIds.add(binding.addressId);
     if (this.#isFullFor(key)) this.#sweep();
     if (this.#isFullFor(key)) return;
@@ -110,21 +113,21 @@ export class BindingTable {
   }
 
   remove(contact: string, addressId: string): void {
-    const binding = this.#byContact.get(placeKey(contact, addressId));
+    const binding = this.#byContact.get(contactKey(contact, addressId));
     if (binding !== undefined) this.#drop(binding);
   }
 
-  /** One for each service address that the Contact is registered at. */
+  /** Returns the Contact's binding at each service address where it is registered. */
   findAll(uri: string): readonly Binding[] {
     return [...this.#addressIds].flatMap((addressId) => {
-      const binding = this.#byContact.get(placeKey(uri, addressId));
-      if (binding === undefined || !this.#isOver(binding)) return binding ?? [];
+      const binding = this.#byContact.get(contactKey(uri, addressId));
+      if (binding === undefined || !this.#isExpired(binding)) return binding ?? [];
       this.#drop(binding);
       return [];
     });
   }
 
-  /** The newest of the same user and host, whatever port, for each service address. */
+  /** Returns the newest binding with the same user and host, on any port, for each service address. */
   findAllOfHost(uri: string): readonly Binding[] {
     return [...this.#addressIds].flatMap((addressId) => {
       const newest = this.#byHost.get(hostKey(uri, addressId));
@@ -132,28 +135,28 @@ export class BindingTable {
     });
   }
 
-  /** A connection is gone: what was registered over it cannot be reached until it registers again. */
+  /** Removes the bindings of a closed connection. Those phones are unreachable until they register again. */
   forgetConnection(connectionId: number): readonly Binding[] {
     const lost = [...this.#byContact.values()].filter(({ flow }) => flow.connectionId === connectionId);
     for (const binding of lost) this.#drop(binding);
     return lost;
   }
 
-  /** Who is in it may always renew. */
+  /** An existing binding can always be renewed. */
   #isFullFor(key: string): boolean {
     return this.#byContact.size >= this.#options.bindingsMax && !this.#byContact.has(key);
   }
 
   #sweep(): void {
-    for (const binding of [...this.#byContact.values()]) if (this.#isOver(binding)) this.#drop(binding);
+    for (const binding of [...this.#byContact.values()]) if (this.#isExpired(binding)) this.#drop(binding);
   }
 
-  #isOver(binding: Binding): boolean {
+  #isExpired(binding: Binding): boolean {
     return this.#options.clock.monotonicMs() >= (this.#expiresMs.get(binding) ?? 0);
   }
 
   #drop(binding: Binding): void {
-    this.#byContact.delete(placeKey(binding.contact, binding.addressId));
+    this.#byContact.delete(contactKey(binding.contact, binding.addressId));
     const host = hostKey(binding.contact, binding.addressId);
     if (this.#byHost.get(host) === binding) this.#byHost.delete(host);
     const device = deviceKey(binding);

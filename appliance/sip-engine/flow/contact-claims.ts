@@ -1,6 +1,6 @@
 /**
- * Whether a phone may register a Contact. Its binding leads every later request for that URI to the phone: with the
- * Contact of a colleague or of a carrier it would get their calls.
+ * Decides whether a phone may register a Contact. A binding routes all later requests for that URI to the phone, so
+ * registering a colleague's or a carrier's Contact would hijack their calls.
  */
 import { isIP } from 'node:net';
 import { isSameHost, plainAddress } from '../message/ip-address.js';
@@ -9,7 +9,7 @@ import type { SipFlow } from '../transport/sip-flow.js';
 import { bindingKey, type Binding, type BindingTable } from './binding-table.js';
 
 export interface ContactClaim {
-  /** The URI. */
+  /** The Contact URI. */
   readonly contact: string;
   readonly user: string | undefined;
   readonly instance: string | undefined;
@@ -21,7 +21,7 @@ function hostOf(contact: string): string {
   return plainAddress(key.slice(key.lastIndexOf('@') + 1).replace(/:\d+$/, ''));
 }
 
-/** A phone that has been given to another seat still comes the way it came. */
+/** Recognises a phone that was reassigned to another seat by its source address and its port or instance. */
 function isSameDevice({ flow, instance }: Binding, claim: ContactClaim): boolean {
   const { source } = claim;
   if (flow.remoteAddress !== source.remoteAddress) return false;
@@ -33,14 +33,17 @@ export class ContactClaims {
   readonly #networks: NetworkSet;
   readonly #names: ReadonlySet<string>;
 
-  /** @param peers hosts, addresses and networks where no phone is */
+  /** @param peers Hosts, addresses and networks of peers that are not phones. */
   constructor(bindings: BindingTable, peers: readonly string[]) {
     this.#bindings = bindings;
     this.#networks = new NetworkSet(peers);
     this.#names = new Set(peers.map((peer) => peer.toLowerCase()));
   }
 
-  /** Behind a NAT a phone names another place than it is seen at: it may, as long as nobody else is known to be there. */
+  /**
+   * Checks whether the Contact belongs to another party. A phone behind NAT may register an address other than its
+   * source, unless that address is known to be in use.
+   */
   isForeign(claim: ContactClaim): boolean {
     const { contact, user, source } = claim;
     const host = hostOf(contact);

@@ -1,19 +1,19 @@
 /**
- * What an application gets of a message: the same values in the one spelling that the parser of drachtio-srf 5.0.29
- * reads as we do. That parser takes seconds for some texts, throws on others, decodes `%56ia` to Via and `RE%47...`
- * to a method, and joins equal headers with a comma; an application must meet none of it. So:
+ * Rewrites a message for applications in a canonical form that the drachtio-srf 5.0.29 parser interprets the same way
+ * as the engine. That parser takes seconds on some inputs, throws on others, decodes `%56ia` to Via and `RE%47...` to a
+ * method, and joins repeated headers with a comma. To avoid all of this:
  *
- * - one line a header, long names, white space outside of quotes collapsed, every Via on its own line and with a
- *   parameter (without one the comma that joins it would become a part of its host), URIs of addresses in `<>`;
- * - a header that cannot be read is left out, as if it had not come (RFC 3261 8.2 and 16.3 let a server ignore it);
- *   check-message.ts has refused the messages that cannot do without;
- * - exactly one Content-Length; the body as it is.
+ * - Each header is one line with its long name, and white space outside quotes is collapsed. Address URIs are in `<>`.
+ * - Each Via has its own line and at least one parameter; otherwise the joining comma would become part of its host.
+ * - Unparsable headers are omitted (RFC 3261 8.2 and 16.3 let a server ignore them). check-message.ts has already
+ *   rejected messages that need them.
+ * - There is exactly one Content-Length, and the body is unchanged.
  *
- * Text is UTF-8 (RFC 3261 7.3.1). A value that is not UTF-8 is taken as ISO 8859-1, which is what old phones mean and
- * which loses no byte. Control characters and the line separators of Unicode become U+FFFD: a regular expression
- * stops at them, and they have no meaning in a header.
+ * Text is UTF-8 (RFC 3261 7.3.1). A value that is not valid UTF-8 is read as ISO 8859-1, which old phones use and which
+ * loses no bytes. Control characters and Unicode line separators become U+FFFD, because regular expressions stop at
+ * them and they have no meaning in a header.
  *
- * Never throws, and its cost is linear in the size of the message.
+ * Never throws, and runs in linear time.
  */
 import { codeAt } from './code-at.js';
 import { isUtf8 } from 'node:buffer';
@@ -28,11 +28,11 @@ import { paramsText, ValueScanner, type SipParams } from './value-scanner.js';
 import { parseVias, viaText, type Via } from './via-header.js';
 
 export interface CanonicalTextOptions {
-  /** Wire text in place of the first Via: the one stamped with where the message came from. */
+  /** Replacement for the top Via, stamped with the source address, as wire text. */
   readonly topVia?: string;
   /**
-   * In the place of whatever the request says in Authorization: what the engine has proved. Two readers of what a peer has
-   * written could find two names in it. Empty: nothing.
+   * Replaces the request's Authorization headers with the identity that the engine verified; two parsers could read
+   * different usernames from the original. An empty string removes them.
    */
   readonly authorization?: string;
 }
@@ -45,7 +45,10 @@ const SEMICOLON = 0x3b;
 const EQUALS = 0x3d;
 const COLON = 0x3a;
 const CLOSE = 0x3e;
-/** In a row, where white space is not collapsed: drachtio-srf is quadratic in that. No name has more. */
+/**
+ * Longest run of spaces kept where white space is not collapsed. drachtio-srf is quadratic in it, and no real name has
+ * more.
+ */
 const SPACES_MAX = 32;
 const REPLACEMENT = '\ufffd';
 
@@ -53,7 +56,7 @@ function needsReplacement(code: number): boolean {
   return (code < 0x20 && code !== 0x09) || code === 0x7f || code === 0x2028 || code === 0x2029;
 }
 
-/** True for printable ASCII, which is nearly every value there is. */
+/** Checks for printable ASCII, which covers almost all values. */
 function isPlain(text: string): boolean {
   for (let index = 0; index < text.length; index += 1) {
     const code = codeAt(text, index);
@@ -62,14 +65,14 @@ function isPlain(text: string): boolean {
   return true;
 }
 
-/** What `\s` of a regular expression matches besides line ends: U+00A0 and others, blanks included. */
+/** Checks for the characters that `\s` matches, other than line ends: space, tab, U+00A0 and so on. */
 function isSpace(code: number): boolean {
   if (code < 0x1680) return code === 0x20 || code === 0x09 || code === 0xa0;
   if (code >= 0x2000 && code <= 0x200a) return true;
   return code === 0x1680 || code === 0x202f || code === 0x205f || code === 0x3000 || code === 0xfeff;
 }
 
-/** Control characters replaced, runs of spaces cut. */
+/** Replaces control characters and truncates runs of spaces. */
 function harmlessText(text: string): string {
   let harmless = '';
   let start = 0;
@@ -84,14 +87,14 @@ function harmlessText(text: string): string {
   return harmless + text.slice(start);
 }
 
-/** Wire text -> what can be put into a line for the application. */
+/** Converts wire text to a string that is safe in a line for the application. */
 function readableText(wire: string): string {
   if (isPlain(wire)) return wire;
   const bytes = Buffer.from(wire, 'latin1');
   return harmlessText(isUtf8(bytes) ? bytes.toString('utf8') : wire);
 }
 
-/** @returns the first index from `start` that is no blank */
+/** @returns The index of the first non-blank character at or after `start`. */
 function blanksEnd(value: string, start: number): number {
   let index = start;
   while (isBlank(codeAt(value, index))) index += 1;
@@ -99,8 +102,8 @@ function blanksEnd(value: string, start: number): number {
 }
 
 /**
- * A run of white space becomes one space; in a quoted string it stays, up to a length that no name has.
- * A quote that is not closed reaches to the end.
+ * Collapses each run of white space to one space. Inside quotes a run is kept, up to `SPACES_MAX`. An unclosed quote
+ * extends to the end.
  */
 function collapseBlanks(value: string): string {
   if (!value.includes('  ') && !value.includes('\t')) return value;
@@ -122,19 +125,19 @@ function collapseBlanks(value: string): string {
   return text + value.slice(start);
 }
 
-/** drachtio-srf reads tokens and quoted strings; at `;a=[::1]` it stops and misses the tag behind it. */
+/** drachtio-srf parses only tokens and quoted strings. It stops at `;a=[::1]` and misses a tag after it. */
 function quotedWhereNeeded(value: string | true): string | true {
   return value === true || value.startsWith('"') || isAllOf(value, TOKEN) ? value : `"${value}"`;
 }
 
-/** @param written as they came, which is how they go on if drachtio-srf can read them. */
+/** @param written The parameters as received. They are passed on unchanged if drachtio-srf can parse them. */
 function readableParams(written: string, params: SipParams): string {
   const readable = Object.entries(params).map(([name, value]) => [name, quotedWhereNeeded(value)] as const);
   const isReadable = readable.every(([name, value]) => params[name] === value);
   return isReadable ? trimBlanks(written) : paramsText(Object.fromEntries(readable));
 }
 
-/** Quoted, or tokens alone. */
+/** Checks that a display name is quoted or consists only of tokens. */
 function isReadableName(rawName: string): boolean {
   for (let index = 0; index < rawName.length; index += 1) {
     const code = codeAt(rawName, index);
@@ -144,7 +147,7 @@ function isReadableName(rawName: string): boolean {
   return true;
 }
 
-/** @param rawName without quotes */
+/** @param rawName The display name without quotes. */
 function quotedName(rawName: string): string {
   return rawName === '' ? '' : `"${rawName.replaceAll('\\', '\\\\')}" `;
 }
@@ -155,7 +158,7 @@ function takeAddress(scanner: ValueScanner): string {
   const start = scanner.pos;
   const { rawName, uri } = scanAddress(scanner);
   const paramsStart = scanner.pos;
-  // No URI holds a `>`, so that it is the bracket's.
+  // A URI cannot contain `>`, so this must be the closing bracket.
   const isBracketed = codeAt(text, paramsStart - 1) === CLOSE;
   const params = scanner.params(REPEATABLE);
   const isReadable = isBracketed && isReadableName(rawName);
@@ -164,7 +167,10 @@ function takeAddress(scanner: ValueScanner): string {
   return address + readableParams(written, params);
 }
 
-/** As they came, but for brackets and quotes that are missing. @throws SipSyntaxError */
+/**
+ * Returns the addresses as received, adding any missing brackets and quotes.
+ * @throws SipSyntaxError
+ */
 function addressesText(value: string): string {
   if (value === '*') return value;
   const scanner = new ValueScanner(value, 'address');
@@ -176,7 +182,7 @@ function addressesText(value: string): string {
   return text;
 }
 
-/** `;no-branch` is the parameter of a Via that has none: made up, but nobody can take it for something else. */
+/** Adds the dummy parameter `;no-branch`, which cannot be mistaken for a real one, to a Via without parameters. */
 function readableVia(via: Via): string {
   const text = viaText(via);
   return Object.keys(via.params).length === 0 ? `${text};no-branch` : text;
@@ -186,12 +192,15 @@ function viaTexts(value: string): string[] {
   return parseVias(value).map(readableVia);
 }
 
-/** drachtio-srf decodes methods and names of headers: it shall decode them to what they are (RFC 4475 3.1.1.5). */
+/**
+ * drachtio-srf percent-decodes methods and header names. Escape `%` so that it decodes them back to the original
+ * (RFC 4475 3.1.1.5).
+ */
 function withEscapedPercents(text: string): string {
   return text.includes('%') ? text.replaceAll('%', '%25') : text;
 }
 
-/** @throws SipSyntaxError when it cannot be read */
+/** @throws SipSyntaxError if the value cannot be parsed. */
 function valueTexts(known: HeaderName, value: string): string[] {
   switch (known.form) {
     case 'via':
@@ -219,7 +228,7 @@ function readableValues(known: HeaderName, value: string): string[] {
   }
 }
 
-/** What check-message.ts has read: here it is known to be readable. */
+/** Headers that check-message.ts has already validated. */
 const READ_BEFORE = new Set<HeaderName>([
   HEADER.from,
   HEADER.to,
@@ -234,7 +243,7 @@ function isTokenAt(code: number): boolean {
   return isInClass(code, TOKEN);
 }
 
-/** Parameters of tokens alone, no name twice that matters. */
+/** Checks that the parameters contain only tokens and at most one `tag`. */
 function hasSimpleParams(value: string, start: number): boolean {
   for (let index = start; index < value.length; index += 1) {
     const code = codeAt(value, index);
@@ -244,12 +253,15 @@ function hasSimpleParams(value: string, start: number): boolean {
   return tag < 0 || value.indexOf('tag', tag + 1) < 0;
 }
 
-/** A semicolon with nothing behind it, which drachtio-srf does not skip. */
+/** Detects an empty parameter, which drachtio-srf does not skip. */
 function hasEmptyParam(value: string): boolean {
   return value.endsWith(';') || value.includes(';;');
 }
 
-/** `Ward 3 <sip:a@b>;tag=1`, `<sip:a@b>` or `sip:a@b`: most addresses there are. @returns it in brackets */
+/**
+ * Fast path for the common forms `Ward 3 <sip:a@b>;tag=1`, `<sip:a@b>` and `sip:a@b`.
+ * @returns The address with angle brackets, or undefined for any other form.
+ */
 function findSimpleAddress(value: string): string | undefined {
   const open = value.indexOf('<');
   if (open < 0) {
@@ -266,7 +278,7 @@ function findSimpleAddress(value: string): string | undefined {
   return hasSimpleParams(value, close + 1) ? value : undefined;
 }
 
-/** `SIP/2.0/UDP host:port;branch=...` with one space and nothing that has to be put right. */
+/** Fast path for `SIP/2.0/UDP host:port;branch=...` with a single space and nothing to correct. */
 function findSimpleVia(value: string): string | undefined {
   const space = value.indexOf(' ');
   const params = value.indexOf(';branch=', space);
@@ -281,8 +293,8 @@ function findSimpleVia(value: string): string | undefined {
 }
 
 /**
- * The text of a value that is in the right spelling already, which most are; undefined where it has to be looked at
- * in full. It says the same as `valueTexts`, only sooner.
+ * Fast path with the same result as `valueTexts` for values that are already canonical, as most are. Returns undefined
+ * if the value needs full parsing.
  */
 function findSimple(known: HeaderName, value: string): string | undefined {
   if (!isPlain(value) || hasEmptyParam(value)) return undefined;
@@ -291,12 +303,12 @@ function findSimple(known: HeaderName, value: string): string | undefined {
   return READ_BEFORE.has(known) && value !== '*' ? findSimpleAddress(value) : undefined;
 }
 
-/** The names that drachtio-srf takes as they are; it decodes all others. */
+/** Checks for header names that drachtio-srf uses verbatim. It percent-decodes all others. */
 function isTakenAsIs(name: string): boolean {
   return name.startsWith('X-') || (name.startsWith('P-') && !name.startsWith('P-Asserted'));
 }
 
-/** @returns undefined for what is no header but a property of every object (`constructor`, `__proto__`) */
+/** @returns undefined for names that collide with `Object.prototype` (`constructor`, `__proto__`). */
 function findReadableName(name: string): string | undefined {
   if (isTakenAsIs(name)) return name;
   return name.toLowerCase() in Object.prototype ? undefined : withEscapedPercents(name);
@@ -308,7 +320,7 @@ function startLineText(message: SipMessage): string {
   return `${withEscapedPercents(message.method)} ${requestUri} SIP/${version}`;
 }
 
-/** One message on its way to the application. */
+/** Writes the canonical form of one message. */
 class CanonicalWriter {
   readonly #message: SipMessage;
   readonly #authorization: string | undefined;
@@ -367,7 +379,7 @@ class CanonicalWriter {
   }
 }
 
-/** @returns UTF-8, apart from the body, which is as it came */
+/** Returns the canonical form of a message: UTF-8 headers followed by the unchanged body. */
 export function canonicalText(message: SipMessage, options: CanonicalTextOptions = {}): Buffer {
   return new CanonicalWriter(message, options).write();
 }

@@ -1,13 +1,13 @@
 /**
- * Whether a message that could be read is one to act on (RFC 3261 8.2, 16.3, 18 and 20). A message that is `good`
- * has every header it must have, once, and no view of SipMessage throws on it; canonical-text.ts relies on that.
+ * Validates a parsed message (RFC 3261 8.2, 16.3, 18 and 20). A `good` message has all mandatory headers without
+ * duplicates, and no `SipMessage` accessor throws on it; canonical-text.ts relies on this.
  *
- * Not judged here, because it takes more than the message: the method (405), extensions (420), dialogs (481), merged
- * requests (482), Max-Forwards of 0 (483), the type of the body (415). Dates, warnings and what else is advice may be
- * wrong (RFC 3261 8.2: ignore what is not necessary for processing).
+ * Checks that need more than the message are done elsewhere: method (405), extensions (420), dialogs (481), merged
+ * requests (482), Max-Forwards of 0 (483) and body type (415). Advisory headers such as Date and Warning may be invalid
+ * (RFC 3261 8.2: ignore what is not necessary for processing).
  *
- * An answer is sent without a transaction, to where the request came from, with a copy of the lines of Via, From, To,
- * Call-ID and CSeq that it has: they need not be readable.
+ * An error response is sent statelessly to the request's source, with verbatim copies of its Via, From, To, Call-ID and
+ * CSeq lines, which need not be parsable.
  */
 import { HEADER, type HeaderName } from './header-names.js';
 import { hasReadablePartTypes } from './multipart-guard.js';
@@ -22,34 +22,37 @@ export type CheckVerdict =
   | {
       readonly kind: 'answer';
       readonly status: number;
-      /** A phrase that says what is wrong (RFC 3261 21.4.1); ASCII. */
+      /** An ASCII reason phrase that names the problem (RFC 3261 21.4.1). */
       readonly reason: string;
-      /** For the checks of others that give the same verdict: 420 comes with Unsupported, 423 with Min-Expires. */
+      /** Extra headers, for other checks that use this type: Unsupported with 420, Min-Expires with 423. */
       readonly headers?: readonly (readonly [string, string])[];
     }
   | { readonly kind: 'drop'; readonly reason: string };
 
-/** What is wrong, before it is known whether anybody is told. */
+/** A validation failure, before deciding whether to respond or drop. */
 interface Fault {
   readonly status: number;
   readonly reason: string;
 }
 
 /**
- * Bounds of what an application gets; its parser is quadratic in some values. 413 (21.4.11) speaks of the body, 513
- * of the message; but a 5xx invites a proxy to try the same elsewhere, and it is the request that is at fault. One
- * header that is too long is a bad header (400). Nobody dials a URI of this length (414, RFC 3261 21.4.12).
+ * Size limits that protect applications, whose parser is quadratic in some values. An oversized header section gets 413
+ * (21.4.11): 513 fits better, but a 5xx invites a proxy to retry the same faulty request elsewhere. One oversized
+ * header gets 400, and an oversized URI gets 414 (RFC 3261 21.4.12).
  */
 const HEADER_SECTION_BYTES_MAX = 16_384;
 const HEADER_LINE_BYTES_MAX = 4096;
 
-/** `urn:service:sos` (RFC 5031) is an emergency call: whether it can be routed is not for a check of syntax. */
+/**
+ * Includes `urn` because `urn:service:sos` (RFC 5031) is an emergency call. Whether it is routable is not a syntax
+ * question.
+ */
 const SCHEMES = new Set(['sip', 'sips', 'tel', 'urn']);
 
-/** RFC 3261 8.1.1: without one of these there is no transaction and no answer. */
+/** RFC 3261 8.1.1: headers required for a transaction and a response. */
 const MANDATORY = [HEADER.via, HEADER.from, HEADER.to, HEADER.callId, HEADER.cseq];
 
-/** What has to be readable when it is there. */
+/** Headers that must be parsable if present. */
 const VIEWS = new Map<HeaderName, (message: SipMessage) => unknown>([
   [HEADER.via, (message) => message.vias],
   [HEADER.from, (message) => message.from],
@@ -79,7 +82,7 @@ function badRequest(reason: string): Fault {
   return { status: 400, reason };
 }
 
-/** @returns true when `read` throws SipSyntaxError */
+/** @returns true if `read` throws `SipSyntaxError`. */
 function isUnreadable(read: () => unknown): boolean {
   try {
     read();
@@ -109,7 +112,7 @@ function findMissing(message: SipMessage): Fault | undefined {
   return missing === undefined ? undefined : badRequest(`Missing ${missing.name}`);
 }
 
-/** RFC 4475 3.3.8: of two values nobody can say which one the next element acts on. */
+/** RFC 4475 3.3.8: with two values, the next element might act on either one. */
 function findDoubled(message: SipMessage): Fault | undefined {
   for (let index = 0; index < message.headerCount; index += 1) {
     const known = message.knownAt(index);
@@ -119,7 +122,10 @@ function findDoubled(message: SipMessage): Fault | undefined {
   return undefined;
 }
 
-/** Each view once, whatever the number of its lines. One handler for all of them: it is on the way of every message. */
+/**
+ * Evaluates each accessor once, however many lines the header has. A single try block is used because this runs for
+ * every message.
+ */
 function findUnreadable(message: SipMessage): Fault | undefined {
   let at = 0;
   try {
@@ -135,7 +141,7 @@ function findUnreadable(message: SipMessage): Fault | undefined {
   }
 }
 
-/** RFC 3261 8.2.2.1, and 19.1.1: a Request-URI has no headers (RFC 4475 3.1.2.11). */
+/** Validates the Request-URI (RFC 3261 8.2.2.1). It must not contain headers (19.1.1; RFC 4475 3.1.2.11). */
 function findUriFault({ requestUri }: SipMessage): Fault | undefined {
   if (
     isUnreadable(() => {
@@ -156,8 +162,8 @@ function isSipAddress({ uri }: NameAddress): boolean {
 }
 
 /**
- * RFC 3261 8.1.1.8 and RFC 6665 8.2.1: where the requests of the dialog go. An INVITE of RFC 2543 without one
- * (RFC 4475 3.4.1) is refused too: drachtio-srf throws when it makes a dialog of it.
+ * Requires a Contact as the dialog's remote target (RFC 3261 8.1.1.8, RFC 6665 8.2.1). An RFC 2543 INVITE without one
+ * (RFC 4475 3.4.1) is rejected too, because drachtio-srf throws when it creates the dialog.
  */
 function findTargetFault(message: SipMessage): Fault | undefined {
   if (message.method !== 'INVITE' && message.method !== 'SUBSCRIBE') return undefined;
@@ -167,14 +173,14 @@ function findTargetFault(message: SipMessage): Fault | undefined {
   return isOne ? undefined : badRequest('Bad Contact');
 }
 
-/** RFC 3261 10.2.2 and 10.3: `*` stands alone, in a REGISTER, and with `Expires: 0`. */
+/** RFC 3261 10.2.2 and 10.3: `*` is valid only as the sole Contact of a REGISTER with `Expires: 0`. */
 function findWildcardFault(message: SipMessage): Fault | undefined {
   if (message.contacts !== '*') return undefined;
   const isAllowed = message.isRequest && message.method === 'REGISTER' && message.expires === 0;
   return isAllowed ? undefined : badRequest('Bad Contact');
 }
 
-/** Headers without which a method means nothing: RFC 3262 7.2, RFC 3515 2.4.1. */
+/** Checks the CSeq method and the headers that specific methods require (RFC 3262 7.2, RFC 3515 2.4.1). */
 function findMethodFault(message: SipMessage): Fault | undefined {
   if (message.cseq.method !== message.method) return badRequest('CSeq Method Mismatch');
   if (message.method === 'PRACK' && message.rack === undefined) return badRequest('Missing RAck');
@@ -188,7 +194,7 @@ function findBodyFault(message: SipMessage): Fault | undefined {
   return badRequest('Bad Multipart Body');
 }
 
-/** The order counts: nothing is read that may be missing, and nobody reads what is too long. */
+/** Order matters: size is checked before anything is parsed, and presence before a header is read. */
 const CHECKS_OF_ALL = [
   findSizeFault,
   findVersionFault,
@@ -211,19 +217,19 @@ function findFault(message: SipMessage): Fault | undefined {
 const GOOD: CheckVerdict = Object.freeze({ kind: 'good' });
 
 function verdictOn(message: SipMessage, { status, reason }: Fault): CheckVerdict {
-  // RFC 3261 17: an ACK has no response, nor has a response; without a Via nobody would recognise it.
+  // ACKs and responses are never answered (RFC 3261 17), and a response without a Via could not be matched.
   const isAnswerable =
     message.isRequest && message.method !== 'ACK' && message.findLine(HEADER.via.name) >= 0;
   return isAnswerable ? { kind: 'answer', status, reason } : { kind: 'drop', reason };
 }
 
-/** Never throws. */
+/** Validates a parsed message. Never throws. */
 export function checkMessage(message: SipMessage): CheckVerdict {
   const fault = findFault(message);
   return fault === undefined ? GOOD : verdictOn(message, fault);
 }
 
-/** For what parseSipMessage could not make a message of; never throws. */
+/** Returns the verdict for input that `parseSipMessage` reported as malformed. Never throws. */
 export function checkMalformed({ reason, partial }: MalformedMessage): CheckVerdict {
   if (partial === undefined) return { kind: 'drop', reason };
   return verdictOn(partial, findVersionFault(partial) ?? badRequest(`Bad Request: ${reason}`));

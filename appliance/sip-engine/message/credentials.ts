@@ -1,6 +1,6 @@
 /**
- * The outer form of Authorization, WWW-Authenticate and their like (RFC 3261 25.1: a scheme and auth-params). What
- * the parameters say is for whoever checks the digest.
+ * Validates the syntax of Authorization, WWW-Authenticate and similar headers (RFC 3261 25.1: a scheme and
+ * auth-params). The digest code interprets the parameters.
  */
 import { isBlank } from './sip-characters.js';
 import { SipSyntaxError } from './sip-syntax-error.js';
@@ -10,7 +10,10 @@ const COMMA = 0x2c;
 const EQUALS = 0x3d;
 const QUOTE = 0x22;
 
-/** Phones write `uri=sip:a@b` and `nc=00000001`: anything printable that neither a comma nor a quote ends. */
+/**
+ * Phones send unquoted values such as `uri=sip:a@b` and `nc=00000001`, so accept any printable character except comma
+ * and quote.
+ */
 function isBareValueCharacter(code: number): boolean {
   return code > 0x20 && code < 0x7f && code !== COMMA && code !== QUOTE;
 }
@@ -33,7 +36,7 @@ function skipAuthParams(scanner: ValueScanner): void {
   scanner.end();
 }
 
-/** @throws SipSyntaxError unless it is one scheme with at least one parameter */
+/** @throws SipSyntaxError unless the value is one scheme with at least one parameter. */
 export function assertCredentials(value: string): void {
   const scanner = new ValueScanner(value, 'credentials');
   scanner.skipBlanks();
@@ -43,7 +46,7 @@ export function assertCredentials(value: string): void {
   skipAuthParams(scanner);
 }
 
-/** @throws SipSyntaxError unless it is a list of parameters (RFC 3261 20.6) */
+/** @throws SipSyntaxError unless the value is a parameter list (RFC 3261 20.6). */
 export function assertAuthenticationInfo(value: string): void {
   const scanner = new ValueScanner(value, 'Authentication-Info');
   scanner.skipBlanks();

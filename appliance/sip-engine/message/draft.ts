@@ -1,5 +1,5 @@
 /**
- * A value while it is made, property by property. A frozen copy of spread parts costs as much as reading the text that
- * it is made of; afterwards nobody can write to it, because its type does not let them.
+ * A mutable view of a type, for building a value property by property. Spreading and freezing would cost as much as the
+ * parsing itself; the finished value is protected by its readonly type instead.
  */
 export type Draft<T> = { -readonly [Key in keyof T]: T[Key] };

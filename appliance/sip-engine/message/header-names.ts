@@ -1,18 +1,21 @@
 /**
- * The headers that this engine knows by name. An entry is met again by identity, so that the index of a message is
- * compared without touching a character. All other headers pass through under the name they came with.
+ * The headers that the engine knows. Entries are compared by identity, so a message's index is searched without string
+ * comparisons. All other headers pass through under their original name.
  */
 
-/** How a value is built: what an application gets of it (canonical-text.ts) and what is checked depend on it. */
+/** The syntax of a header value. It determines how the value is validated and canonicalised (canonical-text.ts). */
 export type HeaderForm = 'text' | 'via' | 'address' | 'addresses' | 'credentials' | 'authenticationInfo';
 
 export interface HeaderName {
-  /** The long form in its usual spelling. */
+  /** The long name in canonical spelling. */
   readonly name: string;
-  /** RFC 3261 7.3.3 and the RFCs that defined more; one letter. */
+  /** The one-letter compact form (RFC 3261 7.3.3 and later RFCs). */
   readonly compact?: string;
   readonly form: HeaderForm;
-  /** It decides something and must not appear twice: two readers would decide differently (RFC 3261 7.3.1). */
+  /**
+   * The header affects processing and must not be repeated, because two parsers might use different values (RFC 3261
+   * 7.3.1).
+   */
   readonly isSingle: boolean;
 }
 
@@ -79,7 +82,7 @@ export const HEADER = Object.freeze({
   authenticationInfo: define('Authentication-Info', { form: 'authenticationInfo', isSingle: true }),
 });
 
-/** Spelled like this by people; the engine needs nothing of them but the name (canonical text writes it so). */
+/** Headers known only for their canonical spelling, which canonical-text.ts uses. */
 for (const name of [
   'Accept',
   'Accept-Encoding',
@@ -110,7 +113,10 @@ for (const name of [
   define(name);
 }
 
-/** @param name in any case, long or compact */
+/**
+ * Looks up a known header.
+ * @param name The long or compact name, in any case.
+ */
 export function findHeaderName(name: string): HeaderName | undefined {
   return known.get(name) ?? known.get(name.toLowerCase());
 }

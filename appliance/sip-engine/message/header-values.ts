@@ -1,12 +1,12 @@
-/** The small headers: numbers, lists of tokens, and pairs of both. Each function throws SipSyntaxError only. */
+/** Parsers for simple headers: numbers, token lists and combinations of both. They throw only `SipSyntaxError`. */
 import { CALL_ID, DIGIT, findNumber, isAllOf, TOKEN, trimBlanks } from './sip-characters.js';
-import { quoteForSentence, SipSyntaxError } from './sip-syntax-error.js';
+import { quoteForError, SipSyntaxError } from './sip-syntax-error.js';
 import { plainParam, splitList, ValueScanner, type SipParams } from './value-scanner.js';
 import { fromWireText } from './wire-text.js';
 
 /** RFC 3261 8.1.1.5: less than 2^31. */
 export const CSEQ_MAX = 2 ** 31 - 1;
-/** RFC 3262 7.1, and the delta-seconds of RFC 3261 20.19. */
+/** Limit for RSeq (RFC 3262 7.1) and delta-seconds (RFC 3261 20.19). */
 const UINT32_MAX = 2 ** 32 - 1;
 /** RFC 3261 20.22 */
 const MAX_FORWARDS_MAX = 255;
@@ -16,21 +16,21 @@ export interface CSeq {
   readonly method: string;
 }
 
-/** RFC 3262 7.2: what a PRACK acknowledges. */
+/** The response that a PRACK acknowledges (RFC 3262 7.2). */
 export interface RAck {
   readonly rseq: number;
   readonly cseq: number;
   readonly method: string;
 }
 
-/** RFC 4028 4. */
+/** A parsed Session-Expires header (RFC 4028 4). */
 export interface SessionExpires {
   /** Seconds. */
   readonly interval: number;
   readonly refresher?: 'uac' | 'uas';
 }
 
-/** RFC 3891 6.1. */
+/** A parsed Replaces header (RFC 3891 6.1). */
 export interface Replaces {
   readonly callId: string;
   readonly toTag: string;
@@ -38,26 +38,26 @@ export interface Replaces {
   readonly earlyOnly: boolean;
 }
 
-/** RFC 3326 2: why a request was sent. */
+/** One value of a Reason header (RFC 3326 2). */
 export interface ReasonValue {
   /** `SIP`, `Q.850`, ... as written. */
   readonly protocol: string;
   readonly cause?: number;
-  /** Decoded, for people. */
+  /** Decoded, human-readable text. */
   readonly text?: string;
 }
 
-/** RFC 6665 8.2.1: the package and what else identifies a subscription. */
+/** The event package and the parameters that identify a subscription (RFC 6665 8.2.1). */
 export interface EventValue {
   readonly name: string;
   readonly id?: string;
   readonly params: SipParams;
 }
 
-/** @throws SipSyntaxError for anything but digits up to `max` */
+/** @throws SipSyntaxError unless the value is a decimal number up to `max`. */
 export function parseNumber(value: string, what: string, max: number): number {
   const number = findNumber(trimBlanks(value), max);
-  if (number === undefined) throw new SipSyntaxError(`${what}: not a number: ${quoteForSentence(value)}`);
+  if (number === undefined) throw new SipSyntaxError(`${what}: not a number: ${quoteForError(value)}`);
   return number;
 }
 
@@ -65,14 +65,14 @@ export function parseMaxForwards(value: string): number {
   return parseNumber(value, 'Max-Forwards', MAX_FORWARDS_MAX);
 }
 
-/** Digits beyond 2^32 - 1 mean "as long as can be" (RFC 4475 3.1.2.4); they must not become something short. */
+/** Parses delta-seconds. Values above 2^32 - 1 are clamped rather than wrapped (RFC 4475 3.1.2.4). */
 export function parseSeconds(value: string, what: string): number {
   const digits = trimBlanks(value);
   if (isAllOf(digits, DIGIT)) return findNumber(digits, UINT32_MAX) ?? UINT32_MAX;
-  throw new SipSyntaxError(`${what}: no seconds: ${quoteForSentence(value)}`);
+  throw new SipSyntaxError(`${what}: no seconds: ${quoteForError(value)}`);
 }
 
-/** A number with a comment or parameters behind it, as in Retry-After and Min-SE. */
+/** Parses a number that may be followed by a comment or parameters, as in Retry-After and Min-SE. */
 export function parseLeadingSeconds(value: string, what: string): number {
   const scanner = new ValueScanner(value, what);
   scanner.skipBlanks();
@@ -91,7 +91,7 @@ export function parseCSeq(value: string): CSeq {
 
 export function parseCallId(value: string): string {
   const callId = trimBlanks(value);
-  if (!isAllOf(callId, CALL_ID)) throw new SipSyntaxError(`Call-ID: not one: ${quoteForSentence(value)}`);
+  if (!isAllOf(callId, CALL_ID)) throw new SipSyntaxError(`Call-ID: not one: ${quoteForError(value)}`);
   return callId;
 }
 
@@ -100,8 +100,8 @@ export function parseRSeq(value: string): number {
 }
 
 /**
- * What follows the method is not read: all three parts have to fit what waits, and SIPp scenarios (one of
- * drachtio-srf's) say the method twice, which drachtio-server accepts.
+ * Parses RAck and ignores anything after the method. All three parts must match the pending response anyway, and SIPp
+ * scenarios (including one of drachtio-srf's) repeat the method, which drachtio-server accepts.
  */
 export function parseRAck(value: string): RAck {
   const scanner = new ValueScanner(value, 'RAck');
@@ -162,7 +162,7 @@ export function parseEvent(value: string): EventValue {
   return Object.freeze({ name, ...(id === undefined ? undefined : { id }), params });
 }
 
-/** The parts between commas, trimmed; what is empty (`a,,b`) says nothing and is left out. */
+/** Splits a comma-separated list, trims the parts and drops empty ones (`a,,b`). */
 export function splitTrimmed(value: string): string[] {
   return splitList(value)
     .map(trimBlanks)
@@ -173,20 +173,23 @@ function optionTags(values: readonly string[]): readonly string[] {
   return values.flatMap(splitTrimmed).map((tag) => tag.toLowerCase());
 }
 
-/** What is no tag is skipped: some phones write `(null)`, and nobody is obliged to anything by it (RFC 3261 8.2). */
+/**
+ * Parses option tags leniently and skips invalid ones. Some phones send `(null)`, which can safely be ignored (RFC 3261
+ * 8.2).
+ */
 export function readOptionTags(values: readonly string[]): readonly string[] {
   return Object.freeze(optionTags(values).filter((tag) => isAllOf(tag, TOKEN)));
 }
 
-/** Option tags in lower case (RFC 3261 7.3.1: tokens are compared without regard to case). */
+/** Parses option tags strictly and returns them in lower case (RFC 3261 7.3.1: tokens are case-insensitive). */
 export function parseOptionTags(values: readonly string[], what: string): readonly string[] {
   const tags = optionTags(values);
   const bad = tags.find((tag) => !isAllOf(tag, TOKEN));
-  if (bad !== undefined) throw new SipSyntaxError(`${what}: not an option tag: ${quoteForSentence(bad)}`);
+  if (bad !== undefined) throw new SipSyntaxError(`${what}: not an option tag: ${quoteForError(bad)}`);
   return Object.freeze(tags);
 }
 
-/** `type/subtype` in lower case, without parameters. */
+/** Returns `type/subtype` in lower case, without parameters. */
 export function parseMediaType(value: string): string {
   const scanner = new ValueScanner(value, 'Content-Type');
   scanner.skipBlanks();

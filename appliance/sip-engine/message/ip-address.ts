@@ -1,4 +1,4 @@
-/** Addresses as SIP writes them: IPv6 in brackets in URIs and Via, with or without them in `received`. */
+/** IP addresses in SIP syntax. IPv6 has brackets in URIs and Via; in `received` they are optional. */
 import { isIPv4, isIPv6 } from 'node:net';
 
 const GROUPS = 8;
@@ -12,7 +12,7 @@ function groupsOf(part: string): number[] {
   });
 }
 
-/** The eight groups of a valid IPv6 address. */
+/** Expands a valid IPv6 address to its eight groups. */
 function expand(address: string): number[] {
   const [head = '', tail] = address.split('::');
   const front = groupsOf(head);
@@ -21,12 +21,12 @@ function expand(address: string): number[] {
   return [...front, ...new Array<number>(GROUPS - front.length - back.length).fill(0), ...back];
 }
 
-/** `[2001:db8::1]` -> `2001:db8::1`; anything else as it is. */
+/** `[2001:db8::1]` -> `2001:db8::1`. Other input is unchanged. */
 export function withoutBrackets(host: string): string {
   return host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host;
 }
 
-/** An IPv4 address that an IPv6 socket shows as `::ffff:192.0.2.1` (RFC 4291 2.5.5.2) is the IPv4 address. */
+/** Removes brackets and converts an IPv4-mapped address such as `::ffff:192.0.2.1` (RFC 4291 2.5.5.2) to IPv4. */
 export function plainAddress(host: string): string {
   const address = withoutBrackets(host);
   const dotted = address.slice(address.lastIndexOf(':') + 1);
@@ -34,7 +34,7 @@ export function plainAddress(host: string): string {
 }
 
 /**
- * The same host: names without regard to case, IPv6 addresses by value (RFC 5954 4.2), so that `[2001:DB8::1]` is
+ * Compares hosts: names case-insensitively and IPv6 addresses by value (RFC 5954 4.2), so `[2001:DB8::1]` equals
  * `2001:db8:0::1`.
  */
 export function isSameHost(a: string, b: string): boolean {
@@ -46,14 +46,13 @@ export function isSameHost(a: string, b: string): boolean {
 }
 
 /**
- * What stands between the brackets of a URI or Via.
- * RFC 5118 4.10: the grammar of RFC 3261 allows a third colon before an embedded IPv4 address, and a parser has to
- * take it; it is left out here.
- * @returns the address without brackets, undefined when it is none
+ * Parses the IPv6 address between the brackets of a URI or Via. The RFC 3261 grammar allows a third colon before an
+ * embedded IPv4 address; as RFC 5118 4.10 requires, it is accepted, and then removed.
+ * @returns The address without brackets, or undefined if it is invalid.
  */
 export function findIpv6(text: string): string | undefined {
   const at = text.indexOf(':::');
   const address = at >= 0 && isIPv4(text.slice(at + 3)) ? text.slice(0, at) + text.slice(at + 1) : text;
-  // isIPv6 takes a zone ("fe80::1%eth0"), which is no part of a SIP host (RFC 5118 4).
+  // isIPv6 accepts a zone ("fe80::1%eth0"), which a SIP host must not have (RFC 5118 4).
   return isIPv6(address) && !address.includes('%') ? address : undefined;
 }

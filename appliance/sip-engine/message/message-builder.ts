@@ -1,9 +1,9 @@
 /**
- * Makes the bytes of a message: a new one, or one that came in with some header lines changed. What nobody touches
- * goes on byte by byte, folding and spelling included, so that the signatures and habits of others survive us.
+ * Builds a new message, or a modified copy of a received one. Untouched lines are copied byte for byte, including
+ * folding and spelling, so that other parties' signatures and quirks are preserved.
  *
- * Values are wire text (wire-text.ts). One that would end its line is refused by TypeError: it would let whoever
- * wrote it add headers of his own, and to make it harmless is its caller's decision.
+ * Values are wire text (wire-text.ts). A value containing a line break throws `TypeError`, because it would allow
+ * header injection. Sanitising it is the caller's responsibility.
  */
 import { codeAt } from './code-at.js';
 import { foldedWithCrLf, unfold } from './folding.js';
@@ -11,9 +11,9 @@ import { findHeaderName, HEADER, type HeaderName } from './header-names.js';
 import { splitTrimmed } from './header-values.js';
 import { findNumber, isAllOf, TOKEN, trimBlanks, URI } from './sip-characters.js';
 import type { SipMessage } from './sip-message.js';
-import { quoteForSentence } from './sip-syntax-error.js';
+import { quoteForError } from './sip-syntax-error.js';
 
-/** Known headers by identity, others by their name in lower case. */
+/** Known headers are keyed by identity, others by their lower-case name. */
 type HeaderKey = HeaderName | string;
 
 const NO_BODY: Buffer = Buffer.alloc(0);
@@ -23,17 +23,20 @@ function keyOf(name: string): HeaderKey {
   return findHeaderName(name) ?? name.toLowerCase();
 }
 
-/** NUL, LF and CR end a line for one reader or another; what does not fit into a byte would become one of them. */
+/**
+ * Rejects NUL, LF and CR, which some parser treats as a line end, and characters above 0xff, which could be truncated
+ * to one of them.
+ */
 function assertWireText(text: string, what: string): void {
   for (let index = 0; index < text.length; index += 1) {
     const code = codeAt(text, index);
     if (code === 0 || code === 0x0a || code === 0x0d || code > 0xff)
-      throw new TypeError(`${what}: no text for one line: ${quoteForSentence(text)}`);
+      throw new TypeError(`${what}: no text for one line: ${quoteForError(text)}`);
   }
 }
 
 function lineOf(name: string, value: string): string {
-  if (!isAllOf(name, TOKEN)) throw new TypeError(`not the name of a header: ${quoteForSentence(name)}`);
+  if (!isAllOf(name, TOKEN)) throw new TypeError(`not the name of a header: ${quoteForError(name)}`);
   assertWireText(value, name);
   return `${findHeaderName(name)?.name ?? name}: ${value}`;
 }
@@ -42,14 +45,16 @@ function valueOf(line: string): string {
   return trimBlanks(unfold(line.slice(line.indexOf(':') + 1)));
 }
 
-/** What stands behind the first value of a line (RFC 3261 7.3.1): of others, and so never judged here. */
+/**
+ * Returns the values after the first on a line (RFC 3261 7.3.1). They belong to other parties and are not validated.
+ */
 function otherValuesOf(line: string): string[] {
   return splitTrimmed(valueOf(line)).slice(1);
 }
 
 function requestLine(method: string, uri: string): string {
   if (!isAllOf(method, TOKEN) || !isAllOf(uri, URI))
-    throw new TypeError(`no request line: ${quoteForSentence(`${method} ${uri}`)}`);
+    throw new TypeError(`no request line: ${quoteForError(`${method} ${uri}`)}`);
   return `${method} ${uri} SIP/2.0`;
 }
 
@@ -70,7 +75,7 @@ export class MessageBuilder {
     this.#startLine = startLine;
   }
 
-  /** @throws TypeError, as everything here, for text that would not stay in its line */
+  /** @throws TypeError for text that would break out of its line, as do all methods of this class. */
   static request(method: string, uri: string): MessageBuilder {
     return new MessageBuilder(requestLine(method, uri));
   }
@@ -79,7 +84,7 @@ export class MessageBuilder {
     return new MessageBuilder(statusLine(status, reason));
   }
 
-  /** All of the message; it keeps the bytes of the body, which must not be written to afterwards. */
+  /** Starts from a copy of a message. The body buffer is shared and must not be modified afterwards. */
   static from(message: SipMessage): MessageBuilder {
     const builder = new MessageBuilder(message.startLineText);
     builder.#body = message.body;
@@ -97,7 +102,7 @@ export class MessageBuilder {
     return this;
   }
 
-  /** Names here and below: long or compact, in any case; written is the long one in its usual spelling. */
+  /** Appends a header. All methods accept long or compact names in any case and write the canonical long name. */
   add(name: string, value: string): this {
     const line = lineOf(name, value);
     this.#keys.push(keyOf(name));
@@ -105,7 +110,7 @@ export class MessageBuilder {
     return this;
   }
 
-  /** Before the first header of that name, else before all others. */
+  /** Inserts a header before the first one with that name, or at the top if there is none. */
   prepend(name: string, value: string): this {
     const line = lineOf(name, value);
     const key = keyOf(name);
@@ -115,7 +120,7 @@ export class MessageBuilder {
     return this;
   }
 
-  /** The only one of its name from now on, at the place of the first. */
+  /** Replaces all headers with that name by one, at the position of the first. */
   set(name: string, value: string): this {
     const line = lineOf(name, value);
     const key = keyOf(name);
@@ -126,7 +131,7 @@ export class MessageBuilder {
     return this;
   }
 
-  /** Replaces the first value of that name and leaves the others, as for the top Via; adds it when there is none. */
+  /** Replaces only the first value with that name, such as the top Via. Adds the header if it is missing. */
   setFirst(name: string, value: string): this {
     const line = lineOf(name, value);
     const first = this.#keys.indexOf(keyOf(name));
@@ -135,7 +140,7 @@ export class MessageBuilder {
     return this;
   }
 
-  /** The first value of that name alone, which may share its line with others. */
+  /** Removes only the first value with that name, even if it shares a line with others. */
   removeFirst(name: string): this {
     const first = this.#keys.indexOf(keyOf(name));
     if (first < 0) return this;
@@ -158,13 +163,13 @@ export class MessageBuilder {
     return this.#keys.includes(keyOf(name));
   }
 
-  /** The first value of that name, unfolded and trimmed. */
+  /** Returns the first value with that name, unfolded and trimmed. */
   get(name: string): string | undefined {
     const line = this.#lines[this.#keys.indexOf(keyOf(name))];
     return line === undefined ? undefined : valueOf(line);
   }
 
-  /** Appends the lines of these names as they are: name by name, those of one name in the order of the message. */
+  /** Appends the named headers verbatim, grouped by name and otherwise in their original order. */
   copyHeaders(from: SipMessage, ...names: readonly string[]): this {
     for (const name of names) {
       for (let index = from.findLine(name); index >= 0; index = from.findLine(name, index + 1)) {
@@ -175,8 +180,9 @@ export class MessageBuilder {
   }
 
   /**
-   * The first line of that name as it is, and `suffix` (`;tag=...`) behind it: a quoted name may hold characters that
-   * no value of ours may (RFC 3261 25.1, quoted-pair). Nothing when there is none.
+   * Copies the first line with that name verbatim and appends `suffix` (`;tag=...`). A verbatim copy is needed because
+   * a quoted name may contain characters that `add` rejects (RFC 3261 25.1, quoted-pair). Does nothing if the header is
+   * missing.
    */
   copyWithSuffix(from: SipMessage, name: string, suffix: string): this {
     const index = from.findLine(name);
@@ -187,13 +193,13 @@ export class MessageBuilder {
     return this;
   }
 
-  /** It keeps the bytes: they must not be written to afterwards. */
+  /** Sets the body. The buffer is shared and must not be modified afterwards. */
   body(bytes: Buffer): this {
     this.#body = bytes;
     return this;
   }
 
-  /** The message, with one Content-Length, which is right (RFC 3261 20.14: on streams nothing else frames it). */
+  /** Serialises the message with exactly one correct Content-Length, which frames it on streams (RFC 3261 20.14). */
   build(): Buffer {
     this.#settleLength();
     const head = `${this.#startLine}\r\n${this.#lines.join('\r\n')}\r\n\r\n`;

@@ -1,6 +1,6 @@
 /**
- * Where the headers of a message are. One pass; nothing of a value is looked at. The result are offsets, so that a
- * header nobody asks for costs a few numbers, and a line that nobody changes can be sent on as it came.
+ * Indexes a message's headers in one pass without parsing their values. The index holds offsets, so unused headers cost
+ * only a few numbers and unchanged lines can be forwarded verbatim.
  */
 import { codeAt } from './code-at.js';
 import { findHeaderName, type HeaderName } from './header-names.js';
@@ -15,26 +15,26 @@ export interface StartLine {
   /** 0 in a request. */
   readonly status: number;
   readonly reason: string;
-  /** Readable, but not to be accepted (RFC 4475 3.1.2.7 to 3.1.2.10). */
+  /** Set if the line is parsable but must be rejected (RFC 4475 3.1.2.7 to 3.1.2.10). */
   readonly problem?: string;
 }
 
-/** Four offsets a header, into the text: name start, name end, value start, value end (both ends exclusive). */
+/** Each header has four offsets into the text: name start, name end, value start, value end. Ends are exclusive. */
 export const STRIDE = 4;
 
 export interface HeaderIndex {
-  /** One entry a header line; undefined for a header that the engine does not know. */
+  /** One entry per header line; undefined for an unknown header. */
   readonly names: readonly (HeaderName | undefined)[];
   readonly offsets: readonly number[];
   readonly problem?: string;
 }
 
-/** An honest message has some dozens; the bound keeps every walk over them short. */
+/** Legitimate messages have a few dozen lines. The limit keeps every scan short. */
 const HEADER_LINES_MAX = 500;
 
 const LF = '\n';
 
-/** @returns digits "2.0" of "SIP/2.0"; undefined when this is no SIP at all */
+/** @returns The "2.0" of "SIP/2.0", or undefined if the text is not a SIP version. */
 function findVersion(text: string): string | undefined {
   if (text.slice(0, 4).toUpperCase() !== 'SIP/') return undefined;
   const dot = text.indexOf('.');
@@ -42,7 +42,7 @@ function findVersion(text: string): string | undefined {
   return findNumber(text.slice(dot + 1), 999) === undefined ? undefined : text.slice(4);
 }
 
-/** `SIP/2.0 200 OK`; the space before an empty reason is left out by some, and no harm is in it. */
+/** Parses `SIP/2.0 200 OK`. Some peers omit the space before an empty reason phrase, which is harmless. */
 function findStatusLine(line: string): StartLine | undefined {
   const end = line.indexOf(' ');
   const version = findVersion(end < 0 ? '' : line.slice(0, end));
@@ -66,8 +66,8 @@ function requestLineProblem(
 }
 
 /**
- * `INVITE sip:a@b SIP/2.0`. Superfluous white space is understood, so that it can be answered, and reported: who is
- * lenient here and strict in the next hop reads two different requests.
+ * Parses `INVITE sip:a@b SIP/2.0`. Extra white space is parsed so that the request can be answered, but is reported as
+ * a problem: a lenient and a strict hop would otherwise see different requests.
  */
 function findRequestLine(line: string): StartLine | undefined {
   const trimmed = trimBlanks(line);
@@ -82,14 +82,14 @@ function findRequestLine(line: string): StartLine | undefined {
   return problem === undefined ? read : { ...read, problem };
 }
 
-/** @returns undefined when the line is neither a request's nor a response's */
+/** @returns undefined if the line is neither a request line nor a status line. */
 export function findStartLine(line: string): StartLine | undefined {
   return line.slice(0, 4).toUpperCase() === 'SIP/' ? findStatusLine(line) : findRequestLine(line);
 }
 
 /**
- * The end of a header line with its continuations (RFC 3261 7.3.1): the offset of the LF that ends it.
- * @returns -1 for a CR or LF that does not belong to an end of line: two elements on the way would cut differently
+ * Finds the LF that ends a header line, including its continuation lines (RFC 3261 7.3.1).
+ * @returns The offset, or -1 for a bare CR or LF, at which different elements would split the line differently.
  */
 function findLineEnd(text: string, start: number, isCrLf: boolean): number {
   let from = start;
@@ -101,7 +101,10 @@ function findLineEnd(text: string, start: number, isCrLf: boolean): number {
   }
 }
 
-/** Offset of the colon of a line. RFC 3261 7.3.1 allows white space before it. @returns -1 when there is no name */
+/**
+ * Finds the colon after a header name. RFC 3261 7.3.1 allows white space before it.
+ * @returns The offset, or -1 if no colon follows.
+ */
 function findColon(text: string, nameEnd: number): number {
   let index = nameEnd;
   while (isBlank(codeAt(text, index))) index += 1;
@@ -109,9 +112,10 @@ function findColon(text: string, nameEnd: number): number {
 }
 
 /**
- * @param text the header section, each line with its end
- * @param start offset of the first header line
- * @param isCrLf lines end with CR LF; false when the whole section is written with LF alone
+ * Indexes the header lines.
+ * @param text The header section, with line endings.
+ * @param start Offset of the first header line.
+ * @param isCrLf Whether lines end with CRLF; false if the whole section uses bare LF.
  */
 export function indexHeaders(text: string, start: number, isCrLf: boolean): HeaderIndex {
   const names: (HeaderName | undefined)[] = [];

@@ -1,4 +1,7 @@
-/** From, To, Contact, Route and the others of the form `name-addr / addr-spec` with parameters (RFC 3261 20.10). */
+/**
+ * Parses From, To, Contact, Route and other headers of the form `name-addr / addr-spec` with parameters (RFC 3261
+ * 20.10).
+ */
 import { codeAt } from './code-at.js';
 import { isAllOf, isInClass, OPEN_NAME, TOKEN, trimBlanks } from './sip-characters.js';
 import { assertUri, isBareUriCharacter } from './sip-uri.js';
@@ -6,25 +9,26 @@ import { unquote, ValueScanner, type SipParams } from './value-scanner.js';
 import { fromWireText } from './wire-text.js';
 
 export interface NameAddress {
-  /** As people read it: unquoted, decoded as UTF-8; empty when there is none. */
+  /** Unquoted and decoded as UTF-8. Empty if there is none. */
   readonly displayName: string;
-  /** As written, without brackets; of any scheme, a sip URI is known to be a good one. */
+  /** As written, without brackets. Any scheme is allowed; a SIP URI has been validated. */
   readonly uri: string;
-  /** The parameter of From and To; absent in an RFC 2543 request and in a request outside a dialog. */
+  /** The From or To tag. Absent in RFC 2543 requests and in the To of an out-of-dialog request. */
   readonly tag?: string;
-  /** Of the header, not of the URI. */
+  /** Header parameters, not URI parameters. */
   readonly params: SipParams;
 }
 
 export interface ScannedAddress {
-  /** As written, quotes included; empty when there is none. */
+  /** As written, including quotes. Empty if there is none. */
   readonly rawName: string;
   readonly uri: string;
 }
 
 /**
- * SIPp scenarios add a tag to a To that has one (`[last_To:];tag=`), and drachtio-server takes their answers. The
- * first one is the dialog's, and the only one that an application sees.
+ * The only parameter that may be repeated. SIPp scenarios add a tag to a To that already has one (`[last_To:];tag=`),
+ * and drachtio-server accepts those responses. The first tag identifies the dialog and is the only one that
+ * applications see.
  */
 export const REPEATABLE = 'tag';
 
@@ -32,8 +36,9 @@ const QUOTE = 0x22;
 const OPEN = 0x3c;
 
 /**
- * `Bell A.` of `Bell A. <sip:...>`; undefined when no bracket follows, so that it is an addr-spec. Names with more than
- * tokens, such as `ICU/3` and those in Chinese, belong between quotes (RFC 3261 25.1), and many phones write none.
+ * Reads an unquoted display name, such as `Bell A.` in `Bell A. <sip:...>`. Returns undefined if no bracket follows,
+ * which means an addr-spec. Names such as `ICU/3` and Chinese names should be quoted (RFC 3261 25.1), but many phones
+ * do not quote them.
  */
 function takeOpenName(scanner: ValueScanner): string | undefined {
   const { text } = scanner;
@@ -53,7 +58,7 @@ function takeBracketedUri(scanner: ValueScanner): string {
   return uri;
 }
 
-/** RFC 3261 20: a URI with a comma, question mark or semicolon has to be in brackets, or nobody knows whose it is. */
+/** RFC 3261 20: a URI containing a comma, question mark or semicolon must be in brackets, so these end a bare URI. */
 function takeBareUri(scanner: ValueScanner): string {
   const start = scanner.pos;
   while (isBareUriCharacter(scanner.code)) scanner.pos += 1;
@@ -79,7 +84,8 @@ function scanNameAddress(scanner: ValueScanner): NameAddress {
   const { rawName, uri } = scanAddress(scanner);
   const params = scanner.params(REPEATABLE);
   const { tag } = params;
-  // tag-param = "tag" EQUAL token. It is half of a dialog's key: with `a:b` or quotes others would read another one.
+  // tag-param = "tag" EQUAL token. The tag is part of the dialog ID, and other parsers would read `a:b` or a quoted
+  // value differently.
   if (tag !== undefined && (tag === true || !isAllOf(tag, TOKEN))) throw scanner.error('a bad tag before');
   const displayName = rawName === '' ? '' : readableName(rawName);
   return tag === undefined ? { displayName, uri, params } : { displayName, uri, tag, params };
@@ -93,7 +99,10 @@ export function parseNameAddress(value: string, what: string): NameAddress {
   return address;
 }
 
-/** Addresses separated by commas. @throws SipSyntaxError, also for an empty one among them */
+/**
+ * Parses a comma-separated list of addresses.
+ * @throws SipSyntaxError, including for an empty element.
+ */
 export function parseNameAddresses(value: string, what: string): NameAddress[] {
   const scanner = new ValueScanner(value, what);
   const addresses: NameAddress[] = [];

@@ -1,6 +1,5 @@
 /**
- * Bytes of one datagram, or of one framed message of a stream, -> message. Structure only: whether the headers are
- * the right ones is for check-message.ts to say.
+ * Parses one datagram or one framed stream message. It checks structure only; check-message.ts validates the headers.
  */
 import { findStartLine, indexHeaders } from './message-index.js';
 import { SipMessage } from './sip-message.js';
@@ -8,9 +7,9 @@ import { SipSyntaxError } from './sip-syntax-error.js';
 
 export interface MalformedMessage {
   readonly kind: 'malformed';
-  /** Why, as a sentence without an end. */
+  /** The problem, as a sentence without a full stop. */
   readonly reason: string;
-  /** A request that can be told to its sender (400): start line, Via, From, To, Call-ID and CSeq are good. */
+  /** Set if the request can be answered with 400, because its start line, Via, From, To, Call-ID and CSeq are valid. */
   readonly partial?: SipMessage;
 }
 
@@ -22,7 +21,7 @@ export type ParseResult =
 const CR = 0x0d;
 const LF = 0x0a;
 
-/** RFC 5626 3.5.1 and 4.4.1: CRLFs keep a flow alive. Some phones send zero bytes for the same purpose. */
+/** CRLF keep-alives (RFC 5626 3.5.1 and 4.4.1). Some phones send NUL bytes instead. */
 function isKeepAlive(bytes: Buffer): boolean {
   return bytes.every((byte) => byte === CR || byte === LF || byte === 0);
 }
@@ -32,14 +31,14 @@ interface HeaderSection {
   /** Offset of the body. */
   readonly bodyStart: number;
   readonly isCrLf: boolean;
-  /** With an end of line at its end, the empty line left out. */
+  /** Ends with a line ending; the empty line is not included. */
   readonly text: string;
   readonly isEnded: boolean;
 }
 
 /**
- * The start line decides how lines end in the whole section. LF alone is taken from simple senders, both mixed are
- * not: a proxy that knows only one of the two would see another message than we do.
+ * The start line determines the line ending for the whole section. Bare LF is accepted from simple senders, but mixed
+ * endings are not: a proxy that knows only one kind would see a different message.
  */
 function findHeaderSection(bytes: Buffer, start: number): HeaderSection | undefined {
   const firstEnd = bytes.indexOf(LF, start);
@@ -61,7 +60,7 @@ interface Framed {
   readonly problem?: string;
 }
 
-/** RFC 3261 18.3: bytes beyond Content-Length are ignored, a body shorter than it is an error. */
+/** RFC 3261 18.3: bytes beyond Content-Length are ignored, and a shorter body is an error. */
 function frameBody(bytes: Buffer, bodyStart: number, header: SipMessage): Framed {
   const bodyEnd = bytes.length;
   try {
@@ -74,9 +73,9 @@ function frameBody(bytes: Buffer, bodyStart: number, header: SipMessage): Framed
   }
 }
 
-/** True when a response can be made that finds its way and its transaction (RFC 3261 8.2.6). */
+/** Checks whether a response could be routed and matched to its transaction (RFC 3261 8.2.6). */
 function isAnswerable(message: SipMessage): boolean {
-  // Nobody answers an ACK (RFC 3261 17), and an error for a response would go round in circles.
+  // An ACK is never answered (RFC 3261 17), and answering a response could cause a loop.
   if (!message.isRequest || message.method === 'ACK') return false;
   try {
     return [message.via, message.from, message.to, message.callId, message.cseq].length > 0;
@@ -109,7 +108,7 @@ function parseSection(bytes: Buffer, section: HeaderSection): ParseResult {
   return { kind: 'message', message: new SipMessage({ bytes, start, text, startLine, index, body }) };
 }
 
-/** Never throws. The message keeps `bytes`: they must not be written to afterwards. */
+/** Parses a SIP message. Never throws. The message retains `bytes`, which must not be modified afterwards. */
 export function parseSipMessage(bytes: Buffer): ParseResult {
   let start = 0;
   while (bytes[start] === CR || bytes[start] === LF) start += 1;

@@ -1,4 +1,4 @@
-/** Usual phrases of the status codes that the engine itself answers with (RFC 3261 21 and the RFCs that added more). */
+/** Standard reason phrases for the status codes that the engine sends itself (RFC 3261 21 and later RFCs). */
 const PHRASES: Readonly<Record<number, string>> = {
   100: 'Trying',
   180: 'Ringing',

@@ -1,4 +1,4 @@
-/** Classes of characters of RFC 3261 25.1, as bits of one table, so that a scanner asks with one load and one `and`. */
+/** Character classes from RFC 3261 25.1, stored as bits in one table so that a test is one load and one AND. */
 import { codeAt } from './code-at.js';
 
 const ALPHANUMERIC = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
@@ -6,29 +6,31 @@ const MARK = "-_.!~*'()";
 const UNRESERVED = ALPHANUMERIC + MARK;
 
 export const TOKEN = 1;
-/** `word` of Call-ID, with the `@` between two of them; `#` and `$` are in none, but gateways write them. */
+/** Call-ID `word` characters and `@`. The grammar excludes `#` and `$`, but gateways send them. */
 export const CALL_ID = 2;
-/** Of a host name; the underscore is no letter of DNS but of many names in use. */
+/** Host name characters. The underscore is not valid in DNS host names but is common in practice. */
 export const HOST = 4;
-/** `#` belongs escaped (RFC 3261 25.1), but phones dial `*72#` as they are told. */
+/** `#` should be escaped (RFC 3261 25.1), but phones send `*72#` as dialled. */
 export const USER = 8;
 export const PASSWORD = 16;
 export const URI_PARAM = 32;
-/** `@` belongs escaped, but phones write `?Replaces=id@host` as it is. */
+/** `@` should be escaped, but phones send `?Replaces=id@host` unescaped. */
 export const URI_HEADER = 64;
-/** Anything that a URI of any scheme may hold (RFC 2396 uric, and the brackets of RFC 2732). */
+/** Characters allowed in a URI of any scheme (RFC 2396 uric, plus the brackets of RFC 2732). */
 export const URI = 128;
-/** Value of a header parameter that is not quoted: token or host, IPv6 included. */
+/** Characters of an unquoted header parameter value: token or host, including IPv6. */
 export const PARAM_VALUE = 256;
 export const DIGIT = 512;
 export const HEX = 1024;
 export const SCHEME = 2048;
-/** What may stand between two quotes besides `\` and `"` (qdtext of RFC 3261 25.1): UTF-8, no control character. */
+/**
+ * Characters allowed between quotes besides `\` and `"` (qdtext in RFC 3261 25.1): UTF-8 without control characters.
+ */
 export const QUOTED = 4096;
-/** Of a display name without quotes: anything that cannot begin or end another part of the header. */
+/** Characters of an unquoted display name: anything that cannot start or end another part of the header. */
 export const OPEN_NAME = 8192;
 
-/** As long as there are characters: an index beyond the end of a table is found by the slow way. */
+/** Covers every UTF-16 code unit, because out-of-bounds reads are slow. */
 const classes = new Uint16Array(0x1_0000);
 
 function mark(bit: number, characters: string): void {
@@ -59,18 +61,18 @@ for (let code = 0x20; code < 0x100; code += 1) {
 }
 
 export function isInClass(code: number, bits: number): boolean {
-  // NaN, which charCodeAt gives beyond the end, becomes 0, which is in no class.
+  // charCodeAt returns NaN past the end. That becomes 0, which is in no class.
   return ((classes[code | 0] ?? 0) & bits) !== 0;
 }
 
-/** @returns the first index from `start` whose character is not of the class, or `end` */
+/** @returns The index of the first character at or after `start` that is not in the class, or `end`. */
 export function skipClass(text: string, start: number, end: number, bits: number): number {
   let index = start;
   while (index < end && ((classes[codeAt(text, index) | 0] ?? 0) & bits) !== 0) index += 1;
   return index;
 }
 
-/** True for at least one character, all of the class. */
+/** Checks that the text is non-empty and all its characters are in the class. */
 export function isAllOf(text: string, bits: number): boolean {
   return text.length > 0 && skipClass(text, 0, text.length, bits) === text.length;
 }
@@ -80,7 +82,7 @@ export function isBlank(code: number): boolean {
   return code === 0x20 || code === 0x09;
 }
 
-/** @returns the text without SP and HTAB at its ends */
+/** @returns The text without leading and trailing SP and HTAB. */
 export function trimBlanks(text: string): string {
   let start = 0;
   let end = text.length;
@@ -89,7 +91,7 @@ export function trimBlanks(text: string): string {
   return start === 0 && end === text.length ? text : text.slice(start, end);
 }
 
-/** Every `%` is followed by two hexadecimal digits (RFC 3261 25.1, `escaped`). */
+/** Checks that every `%` is followed by two hexadecimal digits (RFC 3261 25.1, `escaped`). */
 export function hasWholeEscapes(text: string): boolean {
   for (let at = text.indexOf('%'); at >= 0; at = text.indexOf('%', at + 3)) {
     if (!isInClass(codeAt(text, at + 1), HEX) || !isInClass(codeAt(text, at + 2), HEX)) return false;
@@ -98,8 +100,8 @@ export function hasWholeEscapes(text: string): boolean {
 }
 
 /**
- * A whole number as the protocol writes them. Never Number(): it takes "", "1e3" and "0x10", and rounds beyond 2^53.
- * @returns undefined for anything but digits, or above `max`
+ * Parses a decimal integer strictly. `Number()` is unsuitable: it accepts "", "1e3" and "0x10", and rounds beyond 2^53.
+ * @returns undefined if the text is not all digits or exceeds `max`.
  */
 export function findNumber(text: string, max: number): number | undefined {
   if (!isAllOf(text, DIGIT)) return undefined;

@@ -1,9 +1,9 @@
 /**
- * A SIP message as it came: its bytes, an index of its headers, and typed views that are made when they are asked
- * for. It is never changed (message-builder.ts makes another one), so a view once made stays true.
+ * A received SIP message: its bytes, a header index, and typed accessors that parse on demand. It is immutable
+ * (message-builder.ts creates modified copies), so parsed values can be cached.
  *
- * What a view returns shares no text with the rest of the message; it still pins its own header line, so what is
- * kept for longer than a call set-up goes through detachedText (wire-text.ts).
+ * A parsed value shares no memory with the rest of the message, but it retains its own header line. Pass anything kept
+ * beyond call set-up through `detachedText` (wire-text.ts).
  */
 import { codeAt } from './code-at.js';
 import { unfold } from './folding.js';
@@ -38,10 +38,10 @@ import { isBlank, trimBlanks } from './sip-characters.js';
 import { ignoringSyntax, SipSyntaxError } from './sip-syntax-error.js';
 import { parseTopVia, parseVias, type Via } from './via-header.js';
 
-/** Of one message; a longer one cannot be framed by anybody. */
+/** Upper bound for Content-Length. No parser could frame a longer message. */
 const CONTENT_LENGTH_MAX = 2 ** 31 - 1;
 
-/** One header line, for those who walk over all of them. */
+/** One header line, for iterating over all headers. */
 export interface HeaderLine {
   /** Undefined when the engine does not know the header. */
   readonly known: HeaderName | undefined;
@@ -49,22 +49,22 @@ export interface HeaderLine {
   readonly name: string;
   /** Unfolded and trimmed. */
   readonly value: string;
-  /** As it came, without its end of line; a folded one holds ends of line. */
+  /** As received, without its line ending. A folded line contains line breaks. */
   readonly raw: string;
 }
 
 export interface MessageParts {
   readonly bytes: Buffer;
-  /** Offset of the start line: RFC 3261 7.5 has empty lines before it ignored. */
+  /** Offset of the start line. Empty lines before it are ignored (RFC 3261 7.5). */
   readonly start: number;
-  /** The start line and the header lines, each with its end, decoded as latin1. */
+  /** The start line and header lines, with line endings, decoded as latin1. */
   readonly text: string;
   readonly startLine: StartLine;
   readonly index: HeaderIndex;
   readonly body: Buffer;
 }
 
-/** The views that are asked for again and again. All fields from the start: one shape, however they are asked for. */
+/** Cache of frequently used headers. All fields are initialised up front, so that the object has a single V8 shape. */
 class Memo {
   via: Via | undefined = undefined;
   vias: readonly Via[] | undefined = undefined;
@@ -85,7 +85,7 @@ export class SipMessage {
   readonly reason: string;
   /** `2.0` */
   readonly version: string;
-  /** As many bytes as Content-Length says. */
+  /** Exactly as many bytes as Content-Length specifies. */
   readonly body: Buffer;
   readonly #bytes: Buffer;
   readonly #start: number;
@@ -110,18 +110,21 @@ export class SipMessage {
     this.#method = startLine.method;
   }
 
-  /** Of the request; of a response the one of its CSeq. @throws SipSyntaxError in a response without a good CSeq */
+  /**
+   * The request method or, for a response, the CSeq method.
+   * @throws SipSyntaxError for a response without a valid CSeq.
+   */
   get method(): string {
     return this.isRequest ? this.#method : this.cseq.method;
   }
 
-  /** As it came, without its end of line. */
+  /** The start line as received, without its line ending. */
   get startLineText(): string {
     const line = this.#text.slice(0, this.#text.indexOf('\n'));
     return line.endsWith('\r') ? line.slice(0, -1) : line;
   }
 
-  /** Bytes from the start line to the empty line, the latter included. */
+  /** Size from the start line up to and including the empty line. */
   get headerSectionBytes(): number {
     return this.#text.length + 2;
   }
@@ -130,12 +133,12 @@ export class SipMessage {
     return this.#names.length;
   }
 
-  /** Index of the first line of a header, -1 without one. */
+  /** Returns the index of the header's first line, or -1. */
   firstOf(known: HeaderName): number {
     return this.#names.indexOf(known);
   }
 
-  /** The header at `index`, without making a text of it. */
+  /** Returns the known header at `index`, without allocating a string. */
   knownAt(index: number): HeaderName | undefined {
     return this.#names[index];
   }
@@ -145,7 +148,7 @@ export class SipMessage {
     return this.#text.slice(this.#offset(index * STRIDE), this.#offset(index * STRIDE + 1));
   }
 
-  /** The header line at `index` as it came, without its end of line; a folded one holds ends of line. */
+  /** Returns the header line at `index` as received, without its line ending. A folded line contains line breaks. */
   rawAt(index: number): string {
     return this.#text.slice(this.#offset(index * STRIDE), this.#offset(index * STRIDE + 3));
   }
@@ -160,12 +163,12 @@ export class SipMessage {
     return { known: this.#names[index], name, value, raw };
   }
 
-  /** Where the next header line of that name is, from `start` on; -1 when there is none. */
+  /** Returns the index of the next line with that name at or after `start`, or -1. */
   findLine(name: string, start = 0): number {
     return this.#find(name, start);
   }
 
-  /** The value of the header line at `index`, unfolded and trimmed; a text of its own. */
+  /** Returns the value of the header line at `index`, unfolded and trimmed, as an independent string. */
   valueAt(index: number): string {
     let start = this.#offset(index * STRIDE + 2);
     let end = this.#offset(index * STRIDE + 3);
@@ -174,13 +177,13 @@ export class SipMessage {
     return trimBlanks(unfold(this.#bytes.toString('latin1', this.#start + start, this.#start + end)));
   }
 
-  /** The first value of the header, long or compact, in any case; unfolded and trimmed. */
+  /** Returns the header's first value, unfolded and trimmed. The name may be long or compact, in any case. */
   header(name: string): string | undefined {
     const index = this.#find(name, 0);
     return index < 0 ? undefined : this.valueAt(index);
   }
 
-  /** One value a header line. */
+  /** Returns one value per header line. */
   headerAll(name: string): string[] {
     const known = findHeaderName(name);
     if (known !== undefined) return this.#all(known);
@@ -191,7 +194,7 @@ export class SipMessage {
     return values;
   }
 
-  /** The parts between the commas that stand neither in quotes nor in angle brackets; empty ones are left out. */
+  /** Returns the comma-separated values, ignoring commas in quotes or angle brackets and dropping empty values. */
   headerList(name: string): string[] {
     return this.headerAll(name).flatMap(splitTrimmed);
   }
@@ -220,7 +223,7 @@ export class SipMessage {
     return (this.#memo.callId ??= parseCallId(this.#need(HEADER.callId)));
   }
 
-  /** `'*'` for the one of a REGISTER that removes all bindings (RFC 3261 10.2.2). */
+  /** The Contacts, or `'*'` for a REGISTER that removes all bindings (RFC 3261 10.2.2). */
   get contacts(): readonly NameAddress[] | '*' {
     return (this.#memo.contacts ??= this.#readContacts());
   }
@@ -247,19 +250,19 @@ export class SipMessage {
     return this.#parsed(HEADER.maxForwards, parseMaxForwards);
   }
 
-  /** Seconds; what is more than 2^32 - 1 is that (RFC 3261 20.19). */
+  /** Seconds, clamped to 2^32 - 1 (RFC 3261 20.19). */
   get expires(): number | undefined {
     return this.#parsed(HEADER.expires, (value) => parseSeconds(value, 'Expires'));
   }
 
-  /** Advice: a bad one is as good as none (RFC 3261 8.2: ignore what is not necessary for processing). */
+  /** Advisory, so an invalid value is treated as absent (RFC 3261 8.2: ignore what is not necessary for processing). */
   get minExpires(): number | undefined {
     return ignoringSyntax(() =>
       this.#parsed(HEADER.minExpires, (value) => parseSeconds(value, 'Min-Expires')),
     );
   }
 
-  /** Advice as well; undefined when it cannot be read. */
+  /** Advisory, so an invalid value is treated as absent. */
   get retryAfter(): number | undefined {
     return ignoringSyntax(() =>
       this.#parsed(HEADER.retryAfter, (value) => parseLeadingSeconds(value, 'Retry-After')),
@@ -317,7 +320,7 @@ export class SipMessage {
     return this.#parsed(HEADER.event, parseEvent);
   }
 
-  /** The header Reason (RFC 3326), without what cannot be read; `reason` is the phrase of a status line. */
+  /** The parsable values of the Reason header (RFC 3326). Not to be confused with `reason`, the reason phrase. */
   get reasonValues(): readonly ReasonValue[] {
     const values = this.#all(HEADER.reason).flatMap(splitTrimmed);
     return Object.freeze(values.flatMap((value) => ignoringSyntax(() => parseReasonValue(value)) ?? []));
@@ -339,7 +342,7 @@ export class SipMessage {
     return -1;
   }
 
-  /** In lower case; empty when its length is another one, which is most often known without looking at it. */
+  /** Returns the lower-case name, or an empty string if its length differs, which avoids most comparisons. */
   #nameOfLength(index: number, length: number): string {
     const start = this.#offset(index * STRIDE);
     const end = this.#offset(index * STRIDE + 1);

@@ -1,16 +1,16 @@
 /**
- * The one error that text from the network can cause in this folder. It is an answer (400), not an incident: nobody
- * has to act on it, so it has no code in the catalogue of operating errors.
+ * The only error that network input can cause in this folder. It results in a 400 response and needs no operator
+ * action, so it has no code in the error catalogue.
  */
 export class SipSyntaxError extends Error {
   override readonly name = 'SipSyntaxError';
 }
 
-/** How much of what was read a sentence may quote; the rest is not worth a line of the log. */
+/** Maximum number of input characters quoted in an error message. */
 const QUOTED_MAX = 40;
 
-/** A piece of hostile text for a sentence: bounded, printable ASCII only. */
-export function quoteForSentence(text: string): string {
+/** Quotes untrusted text for an error message: truncated, and printable ASCII only. */
+export function quoteForError(text: string): string {
   let shown = '';
   for (let index = 0; index < text.length && index < QUOTED_MAX; index += 1) {
     const code = text.charCodeAt(index);
@@ -19,7 +19,7 @@ export function quoteForSentence(text: string): string {
   return text.length > QUOTED_MAX ? `"${shown}"...` : `"${shown}"`;
 }
 
-/** The value of a view, undefined when the text cannot be read. */
+/** Returns the result of `read`, or undefined if it throws `SipSyntaxError`. */
 export function ignoringSyntax<T>(read: () => T): T | undefined {
   try {
     return read();

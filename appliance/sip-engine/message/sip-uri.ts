@@ -1,6 +1,6 @@
 /**
- * SIP and SIPS URIs (RFC 3261 19.1). The user part stays as it was written: an element that unescapes it and writes
- * it again makes another URI of it, and with `%40` another address.
+ * SIP and SIPS URIs (RFC 3261 19.1). The user part is kept as written: unescaping and rewriting it would change the URI
+ * and, with `%40`, the address.
  */
 import { codeAt } from './code-at.js';
 import { isSameHost } from './ip-address.js';
@@ -16,24 +16,24 @@ import {
   URI_PARAM,
   USER,
 } from './sip-characters.js';
-import { quoteForSentence, SipSyntaxError } from './sip-syntax-error.js';
+import { quoteForError, SipSyntaxError } from './sip-syntax-error.js';
 import type { Draft } from './draft.js';
 import { NO_PARAMS, ValueScanner, type SipParams } from './value-scanner.js';
 
-/** Nobody dials a longer one; the parser of drachtio-srf is quadratic in it. */
+/** No legitimate URI is longer, and drachtio-srf's parser is quadratic in the length. */
 export const URI_BYTES_MAX = 2048;
 
 export interface SipUri {
   readonly scheme: 'sip' | 'sips';
-  /** As written, escapes included. */
+  /** As written, including escapes. */
   readonly user?: string;
   readonly password?: string;
-  /** As written; an IPv6 reference with its brackets. */
+  /** As written. An IPv6 reference keeps its brackets. */
   readonly host: string;
   readonly port?: number;
-  /** Names in lower case, names and values unescaped (RFC 3261 19.1.4 compares them so). */
+  /** Names are in lower case. Names and values are unescaped, as RFC 3261 19.1.4 requires for comparison. */
   readonly params: SipParams;
-  /** The same for what stands after `?`; empty values are allowed. */
+  /** The headers after `?`, normalised like `params`. Empty values are allowed. */
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -46,10 +46,10 @@ const AMPERSAND = 0x26;
 
 const NO_HEADERS = Object.freeze(Object.create(null) as Record<string, string>);
 
-/** RFC 3261 25.1 `reserved`: escaped, these mean something else than themselves. */
+/** RFC 3261 25.1 `reserved`: these characters are not equivalent to their escaped form. */
 const RESERVED = ';/?:@&=+$,';
 
-/** @returns the scheme in lower case, undefined for what is no URI at all */
+/** @returns The scheme in lower case, or undefined if the text is not a URI. */
 export function findUriScheme(text: string): string | undefined {
   const end = text.indexOf(':');
   if (end <= 0) return undefined;
@@ -58,7 +58,7 @@ export function findUriScheme(text: string): string | undefined {
   return isAllOf(scheme, SCHEME) && first >= 0x61 && first <= 0x7a ? scheme.toLowerCase() : undefined;
 }
 
-/** Any `%41` -> `A`, as wire text. */
+/** Decodes all escapes (`%41` -> `A`) to wire text. */
 function unescapeAll(text: string): string {
   if (!text.includes('%')) return text;
   let plain = '';
@@ -72,7 +72,7 @@ function unescapeAll(text: string): string {
   return plain;
 }
 
-/** The pieces of a URI, without white space between them, unlike those of a header. */
+/** Scans a URI, which unlike a header allows no white space between its parts. */
 class UriScanner extends ValueScanner {
   constructor(text: string, start: number) {
     super(text, 'URI', start);
@@ -103,8 +103,7 @@ class UriScanner extends ValueScanner {
       const name = this.#part(URI_PARAM).toLowerCase();
       if (name === '') throw this.error('expected a parameter');
       // RFC 3261 19.1.1: a name must not appear more than once.
-      if (params[name] !== undefined)
-        throw this.error(`the parameter ${quoteForSentence(name)} twice before`);
+      if (params[name] !== undefined) throw this.error(`the parameter ${quoteForError(name)} twice before`);
       params[name] = this.#take(EQUALS) ? this.#part(URI_PARAM) : true;
     }
     return params;
@@ -116,9 +115,9 @@ class UriScanner extends ValueScanner {
     do {
       const name = this.#part(URI_HEADER).toLowerCase();
       if (name === '') throw this.error('expected a header');
-      // Applications escape the "=" of `?Replaces=` as well, and drachtio-server takes it: a header without a value.
+      // Applications also escape the "=" in `?Replaces=`, and drachtio-server accepts that as a header without a value.
       const value = this.#take(EQUALS) ? this.#part(URI_HEADER) : '';
-      // The same header twice is a list, as in a message.
+      // A repeated header forms a list, as in a message.
       headers[name] = headers[name] === undefined ? value : `${headers[name]},${value}`;
     } while (this.#take(AMPERSAND));
     return headers;
@@ -130,25 +129,28 @@ interface UserInfo {
   readonly password?: string;
 }
 
-/** A user may hold `;`, `?` and `/`, but an `@` only escaped: the first one ends it. */
+/** Parses the text before the first `@`. A user part may contain `;`, `?` and `/`, but `@` only if escaped. */
 function parseUserInfo(text: string): UserInfo {
-  // Gateways built on Kamailio write `sip:@host` for a caller without a number.
+  // Kamailio-based gateways send `sip:@host` for a caller without a number.
   if (text === '') return {};
   const colon = text.indexOf(':');
   const user = colon < 0 ? text : text.slice(0, colon);
   if (!isAllOf(user, USER) || !hasWholeEscapes(text))
-    throw new SipSyntaxError(`URI: bad user ${quoteForSentence(user)}`);
+    throw new SipSyntaxError(`URI: bad user ${quoteForError(user)}`);
   if (colon < 0) return { user };
   const password = text.slice(colon + 1);
   if (password !== '' && !isAllOf(password, PASSWORD)) throw new SipSyntaxError('URI: bad password');
   return { user, password };
 }
 
-/** @throws SipSyntaxError for anything but a sip or sips URI */
+/**
+ * Parses a SIP or SIPS URI.
+ * @throws SipSyntaxError if it is invalid or has another scheme.
+ */
 export function parseSipUri(text: string): SipUri {
   const scheme = findUriScheme(text);
   if (scheme !== 'sip' && scheme !== 'sips')
-    throw new SipSyntaxError(`URI: not a sip URI: ${quoteForSentence(text)}`);
+    throw new SipSyntaxError(`URI: not a sip URI: ${quoteForError(text)}`);
   const start = scheme.length + 1;
   const at = text.indexOf(String.fromCharCode(AT), start);
   const userInfo = at < 0 ? undefined : parseUserInfo(text.slice(start, at));
@@ -166,7 +168,7 @@ export function parseSipUri(text: string): SipUri {
 }
 
 /**
- * For a URI of any scheme: what is a SIP URI must be a good one, of others only the characters are judged.
+ * Validates a URI of any scheme. SIP URIs are parsed fully; for other schemes only the characters are checked.
  * @throws SipSyntaxError
  */
 export function assertUri(text: string): void {
@@ -177,10 +179,10 @@ export function assertUri(text: string): void {
     return;
   }
   if (scheme === undefined || text.length === scheme.length + 1 || !isAllOf(text, URI))
-    throw new SipSyntaxError(`URI: not one: ${quoteForSentence(text)}`);
+    throw new SipSyntaxError(`URI: not one: ${quoteForError(text)}`);
 }
 
-/** Two users are compared with regard to case; an escaped character is itself unless it is a reserved one. */
+/** Normalises a user part for case-sensitive comparison by decoding escapes, except those of reserved characters. */
 function comparableUser(text: string | undefined): string | undefined {
   if (text?.includes('%') !== true) return text;
   let plain = '';
@@ -197,7 +199,7 @@ function comparableUser(text: string | undefined): string | undefined {
   return plain;
 }
 
-/** RFC 3261 19.1.4: these never match by being absent, not even when their value is the default. */
+/** RFC 3261 19.1.4: if only one URI has one of these parameters, the URIs differ, even if it has the default value. */
 const DECIDING_PARAMS = ['user', 'ttl', 'method', 'maddr', 'transport'];
 
 function isSameParam(a: string | true | undefined, b: string | true | undefined): boolean {
@@ -216,7 +218,9 @@ function areSameHeaders(a: SipUri['headers'], b: SipUri['headers']): boolean {
   return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name]);
 }
 
-/** RFC 3261 19.1.4. Not transitive, by its definition: what is no key must not be made one. */
+/**
+ * Compares URIs according to RFC 3261 19.1.4. The relation is not transitive, so it cannot be used to derive a map key.
+ */
 export function isSameUri(a: SipUri, b: SipUri): boolean {
   return (
     a.scheme === b.scheme &&
@@ -230,7 +234,10 @@ export function isSameUri(a: SipUri, b: SipUri): boolean {
   );
 }
 
-/** One character of a URI that stands without angle brackets: `;` `,` `?` end it (RFC 3261 20). */
+/**
+ * Checks whether a character may appear in a URI without angle brackets, which `;`, `,` and `?` terminate (RFC 3261
+ * 20).
+ */
 export function isBareUriCharacter(code: number): boolean {
   return isInClass(code, URI) && code !== SEMICOLON && code !== 0x2c && code !== QUESTION;
 }

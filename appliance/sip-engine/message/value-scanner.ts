@@ -1,6 +1,6 @@
 /**
- * A cursor over the value of one header, unfolded. Hand-written, one pass, no regular expression: the cost is linear
- * in the length of the value whatever it holds (a 4 kB message took the parser of an application library 21 s).
+ * A cursor over one unfolded header value. It is hand-written, single-pass and uses no regular expressions, so its cost
+ * is linear for any input (a 4 kB message took an application library's parser 21 s).
  */
 import { codeAt } from './code-at.js';
 import {
@@ -15,9 +15,9 @@ import {
   findNumber,
 } from './sip-characters.js';
 import { findIpv6 } from './ip-address.js';
-import { quoteForSentence, SipSyntaxError } from './sip-syntax-error.js';
+import { quoteForError, SipSyntaxError } from './sip-syntax-error.js';
 
-/** Parameters by their name in lower case; `true` for one without a value, quoted values with their quotes. */
+/** Parameters by lower-case name. A parameter without a value is `true`; quoted values keep their quotes. */
 export type SipParams = Readonly<Record<string, string | true>>;
 
 export const NO_PARAMS: SipParams = Object.freeze(Object.create(null) as Record<string, string | true>);
@@ -29,29 +29,29 @@ const COMMA = 0x2c;
 const PORT_MAX = 65_535;
 
 export class ValueScanner {
-  /** Parameters were read of which not all counted. */
+  /** Set if an empty or repeated parameter was skipped. */
   hasSurplus = false;
   readonly text: string;
   pos: number;
   readonly #what: string;
 
-  /** @param what name of the header, for the sentence of an error */
+  /** @param what The header name, for error messages. */
   constructor(text: string, what: string, start = 0) {
     this.text = text;
     this.pos = start;
     this.#what = what;
   }
 
-  /** Always to be thrown: `throw scanner.error('...')`. */
+  /** Creates an error for the caller to throw: `throw scanner.error('...')`. */
   error(problem: string): SipSyntaxError {
-    return new SipSyntaxError(`${this.#what}: ${problem} at ${quoteForSentence(this.text.slice(this.pos))}`);
+    return new SipSyntaxError(`${this.#what}: ${problem} at ${quoteForError(this.text.slice(this.pos))}`);
   }
 
   get isAtEnd(): boolean {
     return this.pos >= this.text.length;
   }
 
-  /** NaN at the end. */
+  /** The current character code, or NaN at the end. */
   get code(): number {
     return codeAt(this.text, this.pos);
   }
@@ -60,7 +60,7 @@ export class ValueScanner {
     while (isBlank(codeAt(this.text, this.pos))) this.pos += 1;
   }
 
-  /** A separator with the white space that may surround it (RFC 3261 25.1: SEMI, COMMA, EQUAL, ...). */
+  /** Consumes a separator and its surrounding white space (RFC 3261 25.1: SEMI, COMMA, EQUAL, ...). */
   takeSeparator(code: number): boolean {
     this.skipBlanks();
     if (codeAt(this.text, this.pos) !== code) return false;
@@ -69,7 +69,10 @@ export class ValueScanner {
     return true;
   }
 
-  /** @throws SipSyntaxError unless at least one character is of the class */
+  /**
+   * Consumes a run of characters in the class.
+   * @throws SipSyntaxError if there is none.
+   */
   run(bits: number, expected: string): string {
     const start = this.pos;
     this.pos = skipClass(this.text, start, this.text.length, bits);
@@ -81,7 +84,7 @@ export class ValueScanner {
     return this.run(TOKEN, expected);
   }
 
-  /** @throws SipSyntaxError for anything but digits that give at most `max` */
+  /** @throws SipSyntaxError unless a decimal number up to `max` follows. */
   number(max: number, expected: string): number {
     const start = this.pos;
     const value = findNumber(this.run(DIGIT, expected), max);
@@ -92,7 +95,10 @@ export class ValueScanner {
     return value;
   }
 
-  /** @returns a quoted-string with its quotes. @throws SipSyntaxError when it is not closed or holds a control character */
+  /**
+   * @returns A quoted-string including its quotes.
+   * @throws SipSyntaxError if it is not closed or contains a control character.
+   */
   quotedString(): string {
     const start = this.pos;
     let index = start + 1;
@@ -102,14 +108,14 @@ export class ValueScanner {
       if (code === BACKSLASH) index += 2;
       else if (isInClass(code, QUOTED)) index += 1;
       else throw this.error('expected a closed quoted string');
-      // quoted-pair is "\" and an ASCII character, so that no half of a UTF-8 character is escaped.
+      // A quoted-pair is "\" and an ASCII character, so part of a UTF-8 character cannot be escaped.
       if (code === BACKSLASH && codeAt(this.text, index - 1) > 0x7f) throw this.error('a bad escape');
     }
     this.pos = index + 1;
     return this.text.slice(start, this.pos);
   }
 
-  /** `host` of RFC 3261 25.1; an IPv6 reference keeps its brackets. */
+  /** Consumes a `host` (RFC 3261 25.1). An IPv6 reference keeps its brackets. */
   host(): string {
     if (this.code !== 0x5b) return this.run(HOST, 'a host');
     const end = this.text.indexOf(']', this.pos);
@@ -128,9 +134,9 @@ export class ValueScanner {
   }
 
   /**
-   * `*( SEMI name [ EQUAL value ] )`. A semicolon with nothing behind it, which some phones write, is skipped.
-   * @param repeatable a name of which the first one counts when it comes again
-   * @throws SipSyntaxError for another name that appears twice (RFC 3261 7.3.1: it must not)
+   * Consumes `*( SEMI name [ EQUAL value ] )`. Empty parameters, which some phones send, are skipped.
+   * @param repeatable A name that may be repeated; its first value is used.
+   * @throws SipSyntaxError if any other name is repeated (RFC 3261 7.3.1).
    */
   params(repeatable?: string): SipParams {
     if (this.isAtEnd) return NO_PARAMS;
@@ -143,7 +149,7 @@ export class ValueScanner {
       const name = this.token('a parameter').toLowerCase();
       const earlier = params[name];
       if (earlier !== undefined && name !== repeatable)
-        throw this.error(`the parameter ${quoteForSentence(name)} twice before`);
+        throw this.error(`the parameter ${quoteForError(name)} twice before`);
       const value = this.takeSeparator(0x3d) ? this.#paramValue() : true;
       this.hasSurplus ||= earlier !== undefined;
       params[name] = earlier ?? value;
@@ -155,14 +161,14 @@ export class ValueScanner {
     return this.code === QUOTE ? this.quotedString() : this.run(PARAM_VALUE, 'a value of the parameter');
   }
 
-  /** @throws SipSyntaxError when anything but white space is left */
+  /** @throws SipSyntaxError if anything but white space remains. */
   end(): void {
     this.skipBlanks();
     if (!this.isAtEnd) throw this.error('something unexpected');
   }
 }
 
-/** `;name=value` for each, in the order of the message. */
+/** Serialises parameters as `;name=value`, in their original order. */
 export function paramsText(params: SipParams): string {
   let text = '';
   for (const name in params) {
@@ -172,7 +178,7 @@ export function paramsText(params: SipParams): string {
   return text;
 }
 
-/** The value of a parameter without its quotes and escapes; undefined when it has none. */
+/** Returns a parameter's value without quotes and escapes, or undefined if it has no value. */
 export function plainParam(value: string | true | undefined): string | undefined {
   if (value === undefined || value === true) return undefined;
   return value.startsWith('"') ? unquote(value) : value;
@@ -191,8 +197,7 @@ export function unquote(quoted: string): string {
 }
 
 /**
- * Splits at the commas that stand neither in quotes nor in angle brackets. Never throws: an open quote or bracket
- * reaches to the end.
+ * Splits at commas outside quotes and angle brackets. Never throws: an unclosed quote or bracket extends to the end.
  */
 export function splitList(text: string): string[] {
   if (!text.includes(',')) return [text];

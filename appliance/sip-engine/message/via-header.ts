@@ -1,4 +1,4 @@
-/** Via (RFC 3261 20.42 and 18.2; RFC 3581 for rport). */
+/** Parses and stamps the Via header (RFC 3261 20.42 and 18.2; RFC 3581 for rport). */
 import type { Draft } from './draft.js';
 import { plainAddress, isSameHost, withoutBrackets } from './ip-address.js';
 import { findNumber, isAllOf, TOKEN } from './sip-characters.js';
@@ -13,11 +13,11 @@ export interface Via {
   /** An IPv6 reference keeps its brackets. */
   readonly host: string;
   readonly port?: number;
-  /** Absent, or without the cookie `z9hG4bK`, in RFC 2543; with nothing behind the cookie in RFC 4475 3.2.1. */
+  /** In RFC 2543 it is absent or lacks the `z9hG4bK` cookie. In RFC 4475 3.2.1 it consists of the cookie only. */
   readonly branch?: string;
-  /** An address without brackets, in whichever form it came (RFC 5118 4.5). */
+  /** The address without brackets, whether or not it was sent with them (RFC 5118 4.5). */
   readonly received?: string;
-  /** `true` when the client asks for it, a number when a server has answered. */
+  /** `true` if the client requests it, or the port once a server has filled it in. */
   readonly rport?: number | true;
   readonly ttl?: number;
   readonly maddr?: string;
@@ -46,7 +46,7 @@ function textParam(params: SipParams, name: string): string | undefined {
 
 function branchOf(params: SipParams): string | undefined {
   const branch = textParam(params, 'branch');
-  // It is half of the key of a transaction: no second spelling of it may exist.
+  // The branch is part of the transaction key, so it must have only one spelling.
   if (branch !== undefined && !isAllOf(branch, TOKEN)) throw new SipSyntaxError('Via: bad branch');
   return branch;
 }
@@ -64,7 +64,10 @@ function addFields(via: Draft<Via>, params: SipParams): void {
   if (maddr !== undefined) via.maddr = maddr;
 }
 
-/** `SIP / 2.0 / UDP`: white space is allowed around the slashes. @returns the transport */
+/**
+ * Consumes `SIP / 2.0 / UDP`; white space is allowed around the slashes.
+ * @returns The transport.
+ */
 function scanSentProtocol(scanner: ValueScanner): string {
   scanner.skipBlanks();
   const name = scanner.token('a protocol').toUpperCase();
@@ -89,7 +92,10 @@ function scanVia(scanner: ValueScanner): Via {
   return via;
 }
 
-/** @throws SipSyntaxError; an empty one among several is an error as well */
+/**
+ * Parses a list of Via values.
+ * @throws SipSyntaxError, including for an empty element.
+ */
 export function parseVias(value: string): Via[] {
   const scanner = new ValueScanner(value, 'Via');
   const vias: Via[] = [];
@@ -99,7 +105,10 @@ export function parseVias(value: string): Via[] {
   return vias;
 }
 
-/** The first of a header that may hold several. @throws SipSyntaxError, also when what follows it is no list */
+/**
+ * Parses the first value of a Via header.
+ * @throws SipSyntaxError, including if it is followed by anything but a comma.
+ */
 export function parseTopVia(value: string): Via {
   const scanner = new ValueScanner(value, 'Via');
   const via = scanVia(scanner);
@@ -108,17 +117,17 @@ export function parseTopVia(value: string): Via {
   return via;
 }
 
-/** One Via in its shortest spelling. */
+/** Serialises one Via in its shortest form. */
 export function viaText(via: Via): string {
   const port = via.port === undefined ? '' : `:${String(via.port)}`;
   return `${via.protocol}/${via.transport} ${via.host}${port}${paramsText(via.params)}`;
 }
 
 /**
- * What a server adds to the top Via (RFC 3261 18.2.1, RFC 3581 4): `received` when the address is not the one the
- * client wrote or when it asks for its port, and then that port. A `received` or `rport=` that the client wrote
- * itself would send the response to whom it likes, so both are replaced.
- * @returns the new value, undefined when nothing is to be changed
+ * Stamps the top Via (RFC 3261 18.2.1, RFC 3581 4): adds `received` if the source differs from the sent-by host or
+ * rport is requested, and fills in `rport`. Values supplied by the client are replaced, because they would let it
+ * redirect the response anywhere.
+ * @returns The new value, or undefined if no change is needed.
  */
 export function findStampedVia(via: Via, remoteAddress: string, remotePort: number): string | undefined {
   const address = plainAddress(remoteAddress);

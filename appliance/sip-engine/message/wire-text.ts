@@ -1,7 +1,7 @@
 /**
- * Text of the engine is *wire text*: one character for each byte (latin1), so that offsets in it are offsets in the
- * datagram and nothing that was not understood is changed on its way through. Only what people read (display names,
- * reasons) and what applications get is decoded as UTF-8 (RFC 3261 7.3.1: TEXT-UTF8).
+ * The engine's strings are *wire text*: one character per byte (latin1). String offsets therefore equal datagram
+ * offsets, and unparsed data passes through unchanged. Only human-readable text (display names, reason phrases) and
+ * text for applications is decoded as UTF-8 (RFC 3261 7.3.1: TEXT-UTF8).
  */
 import { codeAt } from './code-at.js';
 
@@ -15,19 +15,19 @@ export function toWireText(text: string): string {
   return hasBeyond(text, 0x7f) ? Buffer.from(text, 'utf8').toString('latin1') : text;
 }
 
-/** Wire text -> Unicode; bytes that are no UTF-8 become U+FFFD. */
+/** Wire text -> Unicode. Invalid UTF-8 becomes U+FFFD. */
 export function fromWireText(wire: string): string {
   return hasBeyond(wire, 0x7f) ? Buffer.from(wire, 'latin1').toString('utf8') : wire;
 }
 
-/** False when a character does not fit into a byte: somebody forgot toWireText. */
+/** Returns false if a character does not fit in a byte, which means that a `toWireText` call is missing. */
 export function isWireText(text: string): boolean {
   return !hasBeyond(text, 0xff);
 }
 
 /**
- * A copy that shares nothing. V8 keeps a whole text alive for any slice of it: a tag of 20 bytes kept in a dialog
- * would pin the header line it was cut from. Call it for what is stored longer than the message lives.
+ * Returns an independent copy. V8 keeps a whole string alive for any slice of it, so a 20-byte tag in a dialog would
+ * retain its header line. Use it for anything that outlives the message.
  */
 export function detachedText(wire: string): string {
   return Buffer.from(wire, 'latin1').toString('latin1');

@@ -1,29 +1,29 @@
 /**
- * What the engine counts, in the text format of Prometheus. Names and labels that begin with `drachtio_` mean what
- * they mean in drachtio-server, so that the dashboards of its operators go on; the engine's own are `wardline_sip_`.
+ * Engine metrics in the Prometheus text format. Metrics that start with `drachtio_` have the same names, labels and
+ * meaning as in drachtio-server, so existing dashboards keep working. The engine's own start with `wardline_sip_`.
  *
- * Events are counted here as they happen; states (dialogs, connections, transactions) are asked for when somebody
- * scrapes. No label takes a value from the network: each has a list that is closed, or a bound.
+ * Events are counted as they happen; states (dialogs, connections, transactions) are read at scrape time. Label
+ * cardinality is bounded, and no label takes arbitrary values from the network.
  */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { HeldOutcome } from '../continuity/continuity-port.js';
 import type { LagReading } from './loop-lag.js';
 import { RequestTally, ResponseTally } from './message-tally.js';
 
-/** Asked at each scrape; a throw fails the scrape. */
+/** Read at each scrape. An exception fails the scrape. */
 export interface EngineReadings {
   readonly stableDialogs: () => Readonly<Record<'uac' | 'uas', number>>;
-  /** Applications, authenticated. */
+  /** Number of authenticated applications. */
   readonly appConnections: () => number;
   readonly registeredEndpoints: () => number;
-  /** As TransactionCounts has it: `inviteServer.Proceeding`. */
+  /** Keyed as in `TransactionCounts`, for example `inviteServer.Proceeding`. */
   readonly transactionsByState: () => Readonly<Record<string, number>>;
-  /** Bytes that wait for applications to read them. */
+  /** Bytes queued for applications. */
   readonly controlQueueBytes: () => number;
-  /** Since the last scrape: the second of two scrapers sees what the first has left. The histogram serves both. */
+  /** Lag since the last scrape, so two scrapers each see only part of it. Use the histogram in that case. */
   readonly loopLag: () => LagReading;
   readonly isOverloaded: () => boolean;
-  /** Since the start: that went on without an application. */
+  /** Number of calls sent to a fallback route since start-up. */
   readonly relayedCalls: () => number;
 }
 
@@ -33,10 +33,10 @@ export interface EngineMetricsOptions {
   readonly readings: EngineReadings;
 }
 
-/** Seconds. A phone rings for minutes, a machine answers at once. */
+/** In seconds. A phone can ring for minutes, while a machine answers immediately. */
 const ANSWER_BUCKETS = [0.1, 0.25, 0.5, 1, 2, 3, 5, 7.5, 10, 15, 20, 30, 45, 60, 120];
 const LAG_BUCKETS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5];
-/** Reasons are names out of the engine; the bound is for the day when one is not. */
+/** Reasons are fixed names in the engine. The limit is a safeguard in case one is not. */
 const REASONS_MAX = 64;
 
 interface Answered {
@@ -71,12 +71,12 @@ export class EngineMetrics {
     );
   }
 
-  /** Of the answer to a scrape. */
+  /** Content type of the scrape response. */
   get contentType(): string {
     return this.#registry.contentType;
   }
 
-  /** @throws what a reading throws */
+  /** @throws Any error thrown by a reading. */
   text(): Promise<string> {
     return this.#registry.metrics();
   }
@@ -89,7 +89,7 @@ export class EngineMetrics {
     this.#requestsOut.count(method);
   }
 
-  /** @param method of its CSeq */
+  /** @param method The CSeq method. */
   countResponseIn(method: string, status: number): void {
     this.#responsesIn.count(method, status);
   }
@@ -98,23 +98,23 @@ export class EngineMetrics {
     this.#responsesOut.count(method, status);
   }
 
-  /** @param reason a fixed name (`oversize`, `rate`, `wrong-response`), never text of a message */
+  /** @param reason A fixed name (`oversize`, `rate`, `wrong-response`), never text from a message. */
   countRefused(reason: string): void {
     const name = this.#refused.has(reason) || this.#refused.size < REASONS_MAX ? reason : 'other';
     this.#refused.set(name, (this.#refused.get(name) ?? 0) + 1);
   }
 
-  /** How a wait for the partner ended. */
+  /** Counts the outcome of a wait for the partner. */
   countContinuity(outcome: HeldOutcome): void {
     this.#continuity[outcome] += 1;
   }
 
-  /** From the INVITE to its 200. */
+  /** Records the time from an INVITE to its 200. */
   observeAnswer(direction: 'in' | 'out', seconds: number): void {
     this.#answered(direction).answer.observe(seconds);
   }
 
-  /** From the INVITE to its first response from 180 on. */
+  /** Records the time from an INVITE to its first response of 180 or above. */
   observePostDialDelay(direction: 'in' | 'out', seconds: number): void {
     this.#answered(direction).postDial.observe(seconds);
   }
@@ -232,7 +232,7 @@ export class EngineMetrics {
     });
   }
 
-  /** What a state had and has no more must not stand there with its last value. */
+  /** Resets the gauge at each scrape, so that labels that no longer exist do not keep their last value. */
   #addGauge(name: string, help: string, labelNames: string[], read: (set: Note) => void): void {
     const gauge: Gauge = new Gauge({
       name,

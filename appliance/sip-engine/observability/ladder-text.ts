@@ -1,5 +1,5 @@
 /**
- * A ladder diagram as lines of text: a column for each end, an arrow for each message.
+ * Renders a ladder diagram as text, with a column per endpoint and an arrow per message.
  *
  *                      10.0.0.7:5062                  10.0.0.11:5060
  *   14:30:05.120             | 7 INVITE sip:200@h ---------->|
@@ -8,7 +8,7 @@ import type { LadderMessage } from './ladder-trace.js';
 
 const COLUMN = 32;
 const TIME_WIDTH = 13;
-/** More ends than a terminal is wide share the last column. */
+/** Endpoints that do not fit in a terminal share the last column. */
 const COLUMNS_MAX = 6;
 const OTHERS = 'others';
 
@@ -22,7 +22,7 @@ function columnOf(ends: readonly string[], end: string): number {
   return column < 0 ? ends.length - 1 : column;
 }
 
-/** The time of day, UTC: both nodes and the phones' own logs can be laid beside it. */
+/** Formats the time of day in UTC, for comparison with the logs of both nodes and the phones. */
 function timeOf(wallMs: number): string {
   return new Date(wallMs).toISOString().slice(11, 23).padEnd(TIME_WIDTH);
 }
@@ -32,7 +32,7 @@ function centred(text: string, width: number): string {
   return cut.padStart(Math.floor((width + cut.length) / 2)).padEnd(width);
 }
 
-/** `7 INVITE sip:200@a`, `7 INVITE 180 Ringing`; `~` for a request within a dialog. */
+/** For example `7 INVITE sip:200@a` or `7 INVITE 180 Ringing`. `~` marks an in-dialog request. */
 function labelOf({ firstLine, cseq, hasToTag }: LadderMessage): string {
   if (firstLine.startsWith('SIP/2.0 ')) return `${cseq} ${firstLine.slice('SIP/2.0 '.length)}`.trim();
   const [method = '', uri = ''] = firstLine.split(' ', 2);
@@ -46,7 +46,7 @@ function arrow(label: string, width: number, isRightwards: boolean): string {
   return isRightwards ? `${text}${line}>` : `<${line}${text}`;
 }
 
-/** What an end sends to itself, or one of the others to another. */
+/** Draws a message within one column: from an endpoint to itself, or between endpoints that share the last column. */
 function selfArrow(label: string, column: number, columns: number): string {
   const before = bars(0, column);
   const text = `|o ${label}`;
@@ -55,7 +55,7 @@ function selfArrow(label: string, column: number, columns: number): string {
     : `${before}${text.slice(0, COLUMN).padEnd(COLUMN)}${bars(column + 1, columns)}`;
 }
 
-/** The lines of the columns `from` to `to`, exclusive, each with the space to the next. */
+/** Draws the vertical lines of columns `from` to `to` (exclusive), each padded to the next. */
 function bars(from: number, to: number): string {
   return '|'.padEnd(COLUMN).repeat(Math.max(0, to - from));
 }
@@ -69,7 +69,10 @@ function rung(message: LadderMessage, ends: readonly string[]): string {
   return `${bars(0, left)}|${arrow(label, width, from < to)}${bars(right, ends.length)}`;
 }
 
-/** @returns lines, each with its end; one line when there is nothing */
+/**
+ * Renders the diagram.
+ * @returns Newline-terminated lines, or a single placeholder line if there are no messages.
+ */
 export function ladderText(messages: readonly LadderMessage[], dropped: number): string {
   if (messages.length === 0) return 'no message yet\n';
   const ends = endsOf(messages);

@@ -1,9 +1,9 @@
 /**
- * A trace of single calls, on demand, for whoever looks for a fault: which message went where and when. Without a
- * trace that runs nothing is kept, and nothing is looked at but one flag.
+ * On-demand call traces for troubleshooting: which message went where, and when. While no trace is running, nothing is
+ * stored and the only cost is one flag check.
  *
- * Kept are the start line, CSeq and whether there is a tag in To; bodies and all other headers never. A start line
- * holds numbers that were dialled, so every trace ends by itself, and what it kept goes with it.
+ * A trace stores the start line, the CSeq and whether To has a tag, but never bodies or other headers. Start lines
+ * contain dialled numbers, so every trace expires and its data is deleted.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
@@ -13,14 +13,14 @@ import type { SipMessage } from '../message/sip-message.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 import { ladderText } from './ladder-text.js';
 
-export interface LadderOrder {
-  /** Only this call. */
+export interface LadderTraceRequest {
+  /** Trace only this call. */
   readonly callId?: string;
-  /** Only messages that have this text, a number mostly, in their header section. */
+  /** Trace only messages whose header section contains this text, usually a phone number. */
   readonly containing?: string;
-  /** The newest of them are kept; default and limit 1000. */
+  /** How many of the newest messages to keep. The default and maximum is 1000. */
   readonly maxMessages?: number;
-  /** How long the trace runs and may be read; default 5 minutes, limit 1 hour. */
+  /** How long the trace runs and can be read. The default is 5 minutes and the maximum 1 hour. */
   readonly ttlMs?: number;
 }
 
@@ -32,19 +32,19 @@ export interface LadderMessage {
   /** `192.0.2.1:5060`, `[2001:db8::1]:5060` */
   readonly from: string;
   readonly to: string;
-  /** Printable, cut when it is long. */
+  /** Printable characters only, truncated if long. */
   readonly firstLine: string;
-  /** `7 INVITE`; empty when there is none to be read. */
+  /** For example `7 INVITE`. Empty if it cannot be parsed. */
   readonly cseq: string;
-  /** The request is within a dialog, the response makes or has one. */
+  /** True for an in-dialog request, and for a response that creates or belongs to a dialog. */
   readonly hasToTag: boolean;
 }
 
 export interface LadderReading {
   readonly messages: readonly LadderMessage[];
-  /** How many older ones had to make room. */
+  /** Number of older messages that were discarded. */
   readonly dropped: number;
-  /** For a terminal, one line a message. */
+  /** The ladder diagram for a terminal, one line per message. */
   readonly text: string;
 }
 
@@ -60,7 +60,7 @@ const TRACES_MAX = 8;
 const FIRST_LINE_MAX = 160;
 const ID_BYTES = 8;
 
-/** The newest messages, in a ring. */
+/** Ring buffer of the newest messages. */
 class Trace {
   readonly #callId: string | undefined;
   readonly #containing: string | undefined;
@@ -68,10 +68,10 @@ class Trace {
   readonly #ring: LadderMessage[] = [];
   #seen = 0;
 
-  constructor(order: LadderOrder) {
-    this.#callId = order.callId;
-    this.#containing = order.containing;
-    this.#max = bounded(order.maxMessages, MESSAGES_MAX, MESSAGES_MAX);
+  constructor(request: LadderTraceRequest) {
+    this.#callId = request.callId;
+    this.#containing = request.containing;
+    this.#max = bounded(request.maxMessages, MESSAGES_MAX, MESSAGES_MAX);
   }
 
   wants(bytes: Buffer, callId: string | undefined): boolean {
@@ -92,7 +92,7 @@ class Trace {
   }
 }
 
-/** @throws RangeError for what is no whole number from 1 to `max` */
+/** @throws RangeError unless the value is an integer from 1 to `max`. */
 function bounded(value: number | undefined, usual: number, max: number): number {
   const number = value ?? usual;
   if (Number.isSafeInteger(number) && number >= 1 && number <= max) return number;
@@ -108,7 +108,7 @@ function hostPort(address: string, port: number): string {
   return address.includes(':') ? `[${address}]:${String(port)}` : `${address}:${String(port)}`;
 }
 
-/** A copy: the bytes of the message are not to be kept alive. */
+/** Copies the first line, so that the message's buffer is not retained. */
 function firstLineOf(bytes: Buffer): string {
   let line = '';
   for (const byte of bytes.subarray(0, FIRST_LINE_MAX)) {
@@ -124,7 +124,7 @@ function findMessage(bytes: Buffer): SipMessage | undefined {
   return parsed.kind === 'malformed' ? parsed.partial : undefined;
 }
 
-/** Of a message that cannot be read there is only its first line. */
+/** Returns empty values for a message that cannot be parsed. */
 function dialogFields(bytes: Buffer): Pick<LadderMessage, 'cseq' | 'hasToTag'> {
   try {
     const message = findMessage(bytes);
@@ -146,21 +146,22 @@ export class LadderTrace {
     this.#options = options;
   }
 
-  /** Ask before anything is made ready for `note`. */
+  /** Check this before preparing the arguments for `note`. */
   get isOn(): boolean {
     return this.#isOn;
   }
 
   /**
-   * @returns the id to read and stop it by
-   * @throws RangeError for an order out of bounds, or when too many run
+   * Starts a trace.
+   * @returns The ID for `read` and `stop`.
+   * @throws RangeError if an option is out of range or too many traces are running.
    */
-  start(order: LadderOrder = {}): string {
+  start(request: LadderTraceRequest = {}): string {
     if (this.#traces.size >= TRACES_MAX) throw new RangeError(`${String(TRACES_MAX)} traces run already`);
     const { clock, rng } = this.#options;
     const id = Buffer.from(rng.bytes(ID_BYTES)).toString('hex');
-    const trace = new Trace(order);
-    const end = clock.schedule(bounded(order.ttlMs, TTL_MS, TTL_MS_MAX), () => {
+    const trace = new Trace(request);
+    const end = clock.schedule(bounded(request.ttlMs, TTL_MS, TTL_MS_MAX), () => {
       this.stop(id);
     });
     this.#traces.set(id, { trace, end });
@@ -168,21 +169,21 @@ export class LadderTrace {
     return id;
   }
 
-  /** Idempotent. Forgets what was kept. */
+  /** Stops a trace and discards its data. Idempotent. */
   stop(id: string): void {
     this.#traces.get(id)?.end.cancel();
     this.#traces.delete(id);
     this.#isOn = this.#traces.size > 0;
   }
 
-  /** Undefined for a trace that has ended. */
+  /** Returns the trace so far, or undefined if it has ended. */
   read(id: string): LadderReading | undefined {
     return this.#traces.get(id)?.trace.read();
   }
 
   /**
-   * Never throws.
-   * @param callId undefined when the message could not be read
+   * Adds a message to every matching trace. Never throws.
+   * @param callId Undefined if the message could not be parsed.
    */
   note(direction: LadderDirection, flow: SipFlow, bytes: Buffer, callId: string | undefined): void {
     if (!this.#isOn) return;

@@ -1,4 +1,7 @@
-/** At most one line per second and kind: how often something happens is for the counts, and may be up to an attacker. */
+/**
+ * Logs at most one line per second for each message text. An attacker may control the frequency, so metrics count it
+ * instead.
+ */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 
@@ -7,7 +10,7 @@ const SPAN_MS = 1000;
 export class LimitedLog {
   readonly #log: Log;
   readonly #clock: Clock;
-  /** By message; the messages are fixed texts of this folder, so it does not grow. */
+  /** Keyed by message. The messages are fixed strings, so the map is bounded. */
   readonly #lastMs = new Map<string, number>();
 
   constructor(log: Log, clock: Clock) {

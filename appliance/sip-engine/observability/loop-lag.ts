@@ -1,30 +1,29 @@
 /**
- * How late the event loop is. The engine has one thread: a loop that is late makes every timer late and every answer
- * slow, for all calls at once. A timer measures it that is due every 100 ms.
+ * Measures event-loop lag with a 100 ms timer. The engine is single-threaded, so lag delays every timer and response
+ * for all calls.
  *
- * Overload is decided on several looks in a row, in both directions: one long collection of garbage must turn no
- * call away, and one quiet moment must not let a flood in again. Who asks `isOverloaded` answers new INVITEs with
- * 503 and Retry-After; requests within dialogs always pass.
+ * The overload state changes only after several consecutive samples: one long garbage collection must not set it, and
+ * one quiet moment must not clear it. `isOverloaded` is reported by the health check and the metrics.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 
 const INTERVAL_MS = 100;
-/** 100 s; when nobody reads for longer, the oldest go. */
+/** Covers 100 s. If the samples are not read in that time, the oldest are overwritten. */
 const SAMPLES_MAX = 1000;
 
 export interface OverloadLimits {
-  /** Late by at least this much is a bad look. */
+  /** A sample with at least this much lag is bad. */
   readonly enterMs: number;
-  /** Late by at most this much is a good look; below enterMs. */
+  /** A sample with at most this much lag is good. Must be below `enterMs`. */
   readonly leaveMs: number;
   readonly badLooks: number;
   readonly goodLooks: number;
 }
 
-/** In by a third of a second of trouble, out after two seconds of peace. */
+/** Enters overload after a third of a second of lag and leaves it after two calm seconds. */
 const LIMITS: OverloadLimits = { enterMs: 50, leaveMs: 20, badLooks: 3, goodLooks: 20 };
 
-/** How many looks in a row speak against what is decided now. */
+/** The overload state, and the number of consecutive samples that contradict it. */
 export interface Overload {
   readonly isOverloaded: boolean;
   readonly against: number;
@@ -32,7 +31,7 @@ export interface Overload {
 
 const CALM: Overload = { isOverloaded: false, against: 0 };
 
-/** Pure. */
+/** Returns the overload state after one more sample. Pure. */
 export function nextOverload(now: Overload, lagMs: number, limits: OverloadLimits): Overload {
   const { isOverloaded } = now;
   const isAgainst = isOverloaded ? lagMs <= limits.leaveMs : lagMs >= limits.enterMs;
@@ -42,7 +41,7 @@ export function nextOverload(now: Overload, lagMs: number, limits: OverloadLimit
   return against >= needed ? { isOverloaded: !isOverloaded, against: 0 } : { isOverloaded, against };
 }
 
-/** Milliseconds; all 0 when there was no look since the last reading. */
+/** Lag in milliseconds. All values are 0 if there was no sample since the last reading. */
 export interface LagReading {
   readonly p50: number;
   readonly p99: number;
@@ -52,13 +51,13 @@ export interface LagReading {
 export interface LoopLagOptions {
   readonly clock: Clock;
   readonly limits?: OverloadLimits;
-  /** Told of each look, for a histogram. */
+  /** Called with each sample, for a histogram. */
   readonly onLook?: (lagMs: number) => void;
-  /** Told when the decision changes. */
+  /** Called when the overload state changes. */
   readonly onOverload?: (isOverloaded: boolean) => void;
 }
 
-/** The smallest value that `share` of the sorted ones do not exceed. */
+/** Returns the smallest value that `share` of the sorted values do not exceed. */
 function quantile(sorted: readonly number[], share: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? 0;
 }
@@ -72,7 +71,7 @@ export class LoopLag {
   #overload = CALM;
   #timer: Timer | undefined;
 
-  /** @throws RangeError for limits that leave no room between in and out */
+  /** @throws RangeError unless `leaveMs` is below `enterMs`. */
   constructor(options: LoopLagOptions) {
     this.#options = options;
     this.#limits = options.limits ?? LIMITS;
@@ -89,14 +88,14 @@ export class LoopLag {
     if (this.#timer === undefined) this.#arm();
   }
 
-  /** Ends an overload without telling: nobody looks any more. */
+  /** Stops sampling and clears the overload state without calling `onOverload`. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#overload = CALM;
   }
 
-  /** Since the last reading: one reader only. */
+  /** Returns and resets the statistics since the last reading. Supports only one reader. */
   read(): LagReading {
     const sorted = this.#samples.splice(0).sort((a, b) => a - b);
     const reading = { p50: quantile(sorted, 0.5), p99: quantile(sorted, 0.99), max: this.#maxMs };
@@ -110,11 +109,11 @@ export class LoopLag {
     const dueMs = clock.monotonicMs() + INTERVAL_MS;
     this.#timer = clock.schedule(INTERVAL_MS, () => {
       this.#arm();
-      this.#look(Math.max(0, clock.monotonicMs() - dueMs));
+      this.#sample(Math.max(0, clock.monotonicMs() - dueMs));
     });
   }
 
-  #look(lagMs: number): void {
+  #sample(lagMs: number): void {
     this.#samples[this.#next] = lagMs;
     this.#next = (this.#next + 1) % SAMPLES_MAX;
     this.#maxMs = Math.max(this.#maxMs, lagMs);

@@ -1,4 +1,4 @@
-/** Counts and traces what goes in and out, from the bytes: once a message, some microseconds at most. */
+/** Counts and traces incoming and outgoing messages from their raw bytes, in at most a few microseconds each. */
 import { parseSipMessage } from '../message/parse-sip-message.js';
 import { SipSyntaxError } from '../message/sip-syntax-error.js';
 import type { SipFlow } from '../transport/sip-flow.js';
@@ -20,7 +20,10 @@ function wordAt(bytes: Buffer, start: number): string {
   return bytes.toString('latin1', start, end);
 }
 
-/** Of a response that the engine has written, or of one in the usual spelling; others count as `other`. */
+/**
+ * Returns the CSeq method of a response in canonical spelling, such as the engine's own. Other responses count as
+ * `other`.
+ */
 function methodOfResponse(bytes: Buffer): string {
   const at = bytes.indexOf(CSEQ);
   if (at < 0) return '';
@@ -28,7 +31,7 @@ function methodOfResponse(bytes: Buffer): string {
   return space < 0 ? '' : wordAt(bytes, space + 1);
 }
 
-export class MessageWatch {
+export class MessageMonitor {
   readonly #metrics: EngineMetrics;
   readonly #trace: LadderTrace;
 
@@ -49,7 +52,7 @@ export class MessageWatch {
     if (this.#trace.isOn) this.#trace.note('out', flow, bytes, findCallId(bytes));
   }
 
-  /** The same wire, watched. */
+  /** Wraps a wire so that sent messages are counted and traced. */
   around(wire: Wire<SipFlow>): Wire<SipFlow> {
     return {
       send: (bytes: Buffer, flow: SipFlow, sender: WireSender) => {
@@ -60,7 +63,7 @@ export class MessageWatch {
   }
 }
 
-/** Only while somebody traces. */
+/** Parses the message, so it is called only while a trace is running. */
 function findCallId(bytes: Buffer): string | undefined {
   const parsed = parseSipMessage(bytes);
   if (parsed.kind === 'keep-alive') return undefined;

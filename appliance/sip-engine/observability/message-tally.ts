@@ -1,11 +1,11 @@
 /**
- * Counts of messages by method and status, as plain numbers in a field of fixed size: one more costs a look into a
- * map of names and an addition (15 ns), a counter of the metrics library 370 ns. They are copied when somebody asks.
+ * Counts messages by method and status in fixed-size arrays. An increment costs a map lookup and an addition (15 ns),
+ * compared with 370 ns for a metrics library counter. The values are copied at scrape time.
  *
- * The labels are bounded here: what the network invents is `other`, or the class of its status.
+ * Labels are bounded: an unknown method counts as `other`, and an unregistered status as its class.
  */
 
-/** Of the RFCs that define methods (3261, 3262, 3311, 3428, 3515, 3903, 6086, 6665). */
+/** Methods defined by RFCs 3261, 3262, 3311, 3428, 3515, 3903, 6086 and 6665. */
 const METHODS = [
   'INVITE',
   'ACK',
@@ -33,32 +33,32 @@ const STATUSES: readonly number[] = [
 
 const METHOD_LABELS: readonly string[] = [...METHODS, 'other'];
 const OTHER_METHOD = METHODS.length;
-const methodPlaces: ReadonlyMap<string, number> = new Map(METHODS.map((method, place) => [method, place]));
+const methodIndexes: ReadonlyMap<string, number> = new Map(METHODS.map((method, slot) => [method, slot]));
 
 const CLASSES = ['1xx', '2xx', '3xx', '4xx', '5xx', '6xx'] as const;
 const STATUS_MAX = 699;
 const CODE_LABELS: readonly string[] = ['other', ...CLASSES, ...STATUSES.map(String)];
-const codePlaces = new Uint8Array(STATUS_MAX + 1);
-for (let status = 100; status <= STATUS_MAX; status += 1) codePlaces[status] = Math.floor(status / 100);
-for (const [index, status] of STATUSES.entries()) codePlaces[status] = 1 + CLASSES.length + index;
+const codeIndexes = new Uint8Array(STATUS_MAX + 1);
+for (let status = 100; status <= STATUS_MAX; status += 1) codeIndexes[status] = Math.floor(status / 100);
+for (const [index, status] of STATUSES.entries()) codeIndexes[status] = 1 + CLASSES.length + index;
 
-/** RFC 3261 7.1: case counts. */
-function methodPlaceOf(method: string): number {
-  return methodPlaces.get(method) ?? OTHER_METHOD;
+/** Methods are case-sensitive (RFC 3261 7.1). */
+function methodIndexOf(method: string): number {
+  return methodIndexes.get(method) ?? OTHER_METHOD;
 }
 
 export class RequestTally {
   readonly #counts = new Float64Array(METHOD_LABELS.length);
 
   count(method: string): void {
-    const place = methodPlaceOf(method);
-    this.#counts[place] = (this.#counts[place] ?? 0) + 1;
+    const slot = methodIndexOf(method);
+    this.#counts[slot] = (this.#counts[slot] ?? 0) + 1;
   }
 
-  /** Only what is not 0. */
+  /** Visits the non-zero counts. */
   forEach(visit: (labels: { readonly method: string }, count: number) => void): void {
-    for (const [place, method] of METHOD_LABELS.entries()) {
-      const count = this.#counts[place] ?? 0;
+    for (const [slot, method] of METHOD_LABELS.entries()) {
+      const count = this.#counts[slot] ?? 0;
       if (count > 0) visit({ method }, count);
     }
   }
@@ -68,15 +68,15 @@ export class ResponseTally {
   readonly #counts = new Float64Array(METHOD_LABELS.length * CODE_LABELS.length);
 
   count(method: string, status: number): void {
-    const place = methodPlaceOf(method) * CODE_LABELS.length + (codePlaces[status] ?? 0);
-    this.#counts[place] = (this.#counts[place] ?? 0) + 1;
+    const slot = methodIndexOf(method) * CODE_LABELS.length + (codeIndexes[status] ?? 0);
+    this.#counts[slot] = (this.#counts[slot] ?? 0) + 1;
   }
 
-  /** Only what is not 0. */
+  /** Visits the non-zero counts. */
   forEach(visit: (labels: { readonly method: string; readonly code: string }, count: number) => void): void {
     for (const [at, method] of METHOD_LABELS.entries()) {
-      for (const [place, code] of CODE_LABELS.entries()) {
-        const count = this.#counts[at * CODE_LABELS.length + place] ?? 0;
+      for (const [slot, code] of CODE_LABELS.entries()) {
+        const count = this.#counts[at * CODE_LABELS.length + slot] ?? 0;
         if (count > 0) visit({ method, code }, count);
       }
     }

@@ -1,7 +1,6 @@
 /**
- * GET /metrics and GET /health for those who watch. It shares the thread with the calls, so it can be made to work or
- * to wait only so much: few connections, each with one request and a hard end, and a text that is made at most once a
- * second however many ask.
+ * Serves GET /metrics and GET /health. It shares the thread with call processing, so its cost is bounded: few
+ * connections, one request and a hard timeout per connection, and metrics rendered at most once a second.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
@@ -15,7 +14,7 @@ export interface MetricsSource {
 
 export interface Health {
   readonly ok: boolean;
-  /** For people. */
+  /** Human-readable status. */
   readonly sentence: string;
 }
 
@@ -24,9 +23,9 @@ export interface MetricsServerOptions {
   readonly health: () => Health;
   readonly clock: Clock;
   readonly log: Log;
-  /** Default 8. When one more comes, the oldest goes: who holds connections locks nobody out. */
+  /** Default 8. At the limit the oldest connection is closed, so idle connections cannot lock out other clients. */
   readonly connectionsMax?: number;
-  /** From the first byte to the last, whatever is going on; default 5 s. */
+  /** Maximum lifetime of a connection, regardless of activity. Default 5 s. */
   readonly connectionMs?: number;
 }
 
@@ -47,7 +46,7 @@ const FAILED: Page = { status: 500, type: 'text/plain', body: 'the metrics could
 export class MetricsServer {
   readonly #options: MetricsServerOptions;
   readonly #server: Server;
-  /** In the order they came. */
+  /** In connection order. */
   readonly #sockets = new Set<Socket>();
   #text: Promise<string> | undefined;
   #textMs = -Infinity;
@@ -64,7 +63,7 @@ export class MetricsServer {
     this.#server.on('connection', (socket) => {
       this.#admit(socket);
     });
-    // Without a listener Node answers it with a 400 of its own; nobody is owed one.
+    // Close the socket instead of letting Node send its default 400.
     this.#server.on('clientError', (_error, socket) => {
       socket.destroy();
     });
@@ -75,9 +74,10 @@ export class MetricsServer {
   }
 
   /**
-   * @param port 0: any free one
-   * @returns the address, with the port that was chosen
-   * @throws the system's error (EADDRINUSE, EACCES)
+   * Starts listening.
+   * @param port 0 selects any free port.
+   * @returns The bound address, including the chosen port.
+   * @throws The system error (EADDRINUSE, EACCES).
    */
   async open(host: string, port: number): Promise<AddressInfo> {
     await new Promise<void>((resolve, reject) => {
@@ -128,7 +128,7 @@ export class MetricsServer {
     } catch (error) {
       this.#logOnce(error);
     }
-    // A reader who has gone meanwhile makes these do nothing.
+    // These calls do nothing if the client has disconnected.
     response.writeHead(page.status, {
       'content-type': page.type,
       'content-length': Buffer.byteLength(page.body),
@@ -161,7 +161,7 @@ export class MetricsServer {
     return this.#text;
   }
 
-  /** Whoever scrapes must not fill the log. */
+  /** Logs only the first error, so that a scraper cannot flood the log. */
   #logOnce(error: unknown): void {
     if (this.#hasLogged) return;
     this.#hasLogged = true;

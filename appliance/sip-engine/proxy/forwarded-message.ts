@@ -1,4 +1,4 @@
-/** Messages of others on their way through us (RFC 3261 16.4, 16.6 and 16.7): what we change of them, and no more. */
+/** The minimal changes that the proxy makes to forwarded messages (RFC 3261 16.4, 16.6 and 16.7). */
 import type { ApplicationHeader } from '../engine/application-message.js';
 import { contactUri, type LocalIdentities, type LocalIdentity } from '../engine/local-identity.js';
 import { findHeaderName } from '../message/header-names.js';
@@ -10,22 +10,22 @@ import { findUriScheme, parseSipUri, type SipUri } from '../message/sip-uri.js';
 
 /** RFC 3261 16.6, step 3 */
 const MAX_FORWARDS = 70;
-/** Parameter of our URI in Record-Route: the proof that it is ours. */
+/** Parameter of our Record-Route URI that carries its signature. */
 const PROOF_PARAM = 'wl';
-/** Of the call, not of one hop: nobody on the way changes them. */
+/** Headers that an application's additions must not change in a proxied request. */
 const KEPT = new Set(['From', 'To', 'Call-ID', 'CSeq', 'Max-Forwards', 'Content-Type']);
 
-/** How a forwarded request differs from the one that came. */
+/** How a forwarded request differs from the received one. */
 export interface Forwarding {
-  /** Undefined: it stays. */
+  /** Undefined keeps the original. */
   readonly requestUri?: string | undefined;
   readonly via: string;
-  /** How many values of Route, from the top, are used up: those that name us. */
+  /** Number of topmost Route values that address this proxy and are removed. */
   readonly usedRoutes: number;
-  /** Values of Record-Route, or of Path; the top one first. */
+  /** Record-Route or Path values, topmost first. */
   readonly recordRoutes?: readonly string[];
   readonly headers?: readonly ApplicationHeader[];
-  /** They take the place of what the request has under these names. */
+  /** Headers that replace those with the same names in the request. */
   readonly replacing?: readonly ApplicationHeader[];
 }
 
@@ -35,7 +35,10 @@ function applyHeader(builder: MessageBuilder, { name, value }: ApplicationHeader
   else builder.add(name, value);
 }
 
-/** @throws TypeError for a Request-URI that cannot stand in its line */
+/**
+ * Builds the forwarded request.
+ * @throws TypeError if the Request-URI is not valid in a request line.
+ */
 export function buildForwarded(request: SipMessage, forwarding: Forwarding): Buffer {
   const { requestUri, via, usedRoutes, recordRoutes = [], headers = [], replacing = [] } = forwarding;
   const builder = MessageBuilder.from(request);
@@ -50,9 +53,10 @@ export function buildForwarded(request: SipMessage, forwarding: Forwarding): Buf
 }
 
 /**
- * The response of a target as the caller gets it: with the Vias of its request, whatever the target made of them, so
- * that one that lost some cannot leave the caller without an answer.
- * @param challenges of other targets: the caller can answer all of them at once (RFC 3261 16.7, step 7)
+ * Builds the response for the caller from a target's response. The Vias are copied from the request, so a target that
+ * drops some cannot prevent delivery.
+ * @param challenges Challenges from other targets, so that the caller can answer them all at once (RFC 3261 16.7, step
+ *   7).
  */
 export function buildAnswer(
   response: SipMessage,
@@ -65,12 +69,15 @@ export function buildAnswer(
   return builder.build();
 }
 
-/** A response without the Via that is ours; the next one says where it goes. */
+/** Removes our Via from a response. The next Via determines its destination. */
 export function buildReturned(response: SipMessage): Buffer {
   return MessageBuilder.from(response).removeFirst('Via').build();
 }
 
-/** Two where the sides differ (RFC 5658): each side has to find an address of ours that it can reach. */
+/**
+ * Returns our Record-Route values: two if the sides use different addresses or transports, so that each can reach us
+ * (RFC 5658).
+ */
 export function recordRoutesOf(
   from: LocalIdentity,
   to: LocalIdentity,
@@ -81,13 +88,16 @@ export function recordRoutesOf(
   return [...new Set(values)];
 }
 
-/** Undefined for a URI of another scheme. @throws SipSyntaxError, which those of a checked message do not */
+/**
+ * Returns undefined for a URI of another scheme.
+ * @throws SipSyntaxError, but never for a URI from a validated message.
+ */
 function findSipUri(text: string): SipUri | undefined {
   const scheme = findUriScheme(text);
   return scheme === 'sip' || scheme === 'sips' ? parseSipUri(text) : undefined;
 }
 
-/** Whether it can be the Request-URI of a request that we send (RFC 3261 19.1.1: without headers). */
+/** Checks whether a URI can be the Request-URI of a forwarded request. It must have no headers (RFC 3261 19.1.1). */
 export function isTarget(text: string): boolean {
   try {
     const uri = findSipUri(text);
@@ -106,24 +116,24 @@ function portOf(uri: SipUri): number {
   return uri.port ?? (isSecure(uri) ? 5061 : 5060);
 }
 
-/** Whether a URI of a checked message leads to us or to our partner. */
+/** Checks whether a URI from a validated message addresses this engine or its partner. */
 export function isOurUri(text: string, identities: LocalIdentities): boolean {
   const uri = findSipUri(text);
   return uri !== undefined && identities.isOurs(uri.host, portOf(uri));
 }
 
-/** The same for this process alone. */
+/** Checks whether a URI from a validated message addresses this process. */
 export function isHereUri(text: string, identities: LocalIdentities): boolean {
   const uri = findSipUri(text);
   return uri !== undefined && identities.isHere(uri.host, portOf(uri));
 }
 
 export interface OwnRoutes {
-  /** How many values of Route, from the top, name us as a loose router (RFC 3261 16.4). */
+  /** Number of topmost Route values that name us as a loose router (RFC 3261 16.4). */
   readonly count: number;
-  /** Of the topmost one. */
+  /** The signature in the topmost Route. */
   readonly proof: string | undefined;
-  /** The first that is not ours. */
+  /** The first Route that is not ours. */
   readonly next: string | undefined;
 }
 
@@ -137,7 +147,7 @@ export function findOwnRoutes(request: SipMessage, identities: LocalIdentities):
   return { count, proof: typeof proof === 'string' ? proof : undefined, next: uris[count] };
 }
 
-/** Where a 3xx sends us, the most wanted first (RFC 3261 20.10: without `q` it is 1). */
+/** Returns the targets of a 3xx in descending `q` order (RFC 3261 20.10; `q` defaults to 1). */
 export function redirectTargets(response: SipMessage): readonly string[] {
   const { contacts } = response;
   if (contacts === '*') return [];

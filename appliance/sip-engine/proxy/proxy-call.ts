@@ -1,6 +1,6 @@
 /**
- * Does what proxy-state.ts decides for one request: sends it to its targets, brings their answers back to the caller,
- * and tells the application. The transactions repeat and time out by themselves.
+ * Executes the effects of proxy-state.ts for one request: sends it to its targets, returns their responses to the
+ * caller and notifies the application. The transaction layer handles retransmissions and timeouts.
  */
 import { writeProxyDone, writeProxyResponse } from '../control/control-reply.js';
 import type { ApplicationHeader } from '../engine/application-message.js';
@@ -35,8 +35,8 @@ import {
   type ProxyTarget,
 } from './proxy-state.js';
 
-/** A response and how it came. */
-interface Heard {
+/** A received response and its arrival details. */
+interface ReceivedResponse {
   readonly message: SipMessage;
   readonly arrival: Arrival;
 }
@@ -45,31 +45,31 @@ export interface ProxyCallOptions {
   readonly context: EngineContext;
   readonly request: ServerRequest;
   readonly message: SipMessage;
-  /** Under which the application expects its answers. */
+  /** ID of the application's `proxy` command, used in the replies. */
   readonly commandId: string;
   readonly destinations: readonly string[];
   readonly policy: ProxyPolicy;
-  /** What of our Record-Route is the proof; undefined: none is to be added. */
+  /** The signature for our Record-Route. Undefined if no Record-Route is added. */
   readonly record: { readonly proof: string | undefined } | undefined;
   readonly headers: readonly ApplicationHeader[];
-  /** Headers for this destination, in the place of those that the request has. */
+  /** Returns headers that replace the request's own for a given destination. */
   readonly replacing: (uri: string) => readonly ApplicationHeader[];
-  /** A destination takes the place of any Request-URI, not only of one that names us. */
+  /** Replace any Request-URI with the destination, not only one that addresses this engine. */
   readonly isReaddressed: boolean;
-  /** Sends a request of a branch; what the transaction says goes to the branch from then on. */
+  /** Sends a branch's request and routes the transaction's events to that branch. */
   readonly send: (branch: ProxyBranch, message: SipMessage, bytes: Buffer, flow: SipFlow) => void;
-  /** The caller heard something: what the partner holds of the INVITE is out of date. */
+  /** Called after a response is sent to the caller, which makes the partner's INVITE record stale. */
   readonly onAnswered: () => void;
 }
 
-/** One target of a call. */
+/** One target of a proxied request. */
 export class ProxyBranch implements TimerTarget {
   readonly call: ProxyCall;
   readonly number: number;
   tx: ClientTx | undefined;
-  /** As sent. */
+  /** The request as sent. */
   message: SipMessage | undefined;
-  /** There was an end to put into the call records. */
+  /** The branch's outcome has been emitted as a CDR event. */
   isRecorded = false;
   readonly timers = new Map<BranchTimer, WheelTimer>();
 
@@ -82,7 +82,7 @@ export class ProxyBranch implements TimerTarget {
     this.call.onResponse(this, { message, arrival });
   }
 
-  /** @param status what the loss counts as: 408, or 503 (RFC 3261 16.9) */
+  /** @param status 408 for a timeout, or 503 for a transport error (RFC 3261 16.9). */
   onLost(status: number): void {
     this.call.onLost(this, status);
   }
@@ -95,32 +95,32 @@ export class ProxyBranch implements TimerTarget {
 export class ProxyCall implements RequestProxy {
   readonly #options: ProxyCallOptions;
   readonly #branches: ProxyBranch[] = [];
-  /** What happens while effects are being done: a request that cannot be sent says so at once. */
-  readonly #events: ProxyEvent<Heard>[] = [];
-  #state: ProxyState<Heard>;
+  /** Events raised while effects are running, such as an immediate send failure. */
+  readonly #events: ProxyEvent<ReceivedResponse>[] = [];
+  #state: ProxyState<ReceivedResponse>;
   #isBusy = false;
   #cancel: SipMessage | undefined;
 
   constructor(options: ProxyCallOptions) {
     this.#options = options;
-    const step = startProxy<Heard>(options.destinations, options.policy);
+    const step = startProxy<ReceivedResponse>(options.destinations, options.policy);
     this.#state = step.state;
     options.request.proxy = this;
     this.#take(step);
   }
 
-  /** The caller gave up. */
+  /** Handles the caller's CANCEL. */
   cancel(cancel: SipMessage): void {
     this.#cancel = cancel;
     this.#handle({ kind: 'cancel' });
   }
 
-  onResponse(branch: ProxyBranch, heard: Heard): void {
-    const { message } = heard;
+  onResponse(branch: ProxyBranch, received: ReceivedResponse): void {
+    const { message } = received;
     const { status } = message;
     this.#record(branch, message);
     const contacts = status >= 300 && status < 400 ? redirectTargets(message) : [];
-    this.#handle({ kind: 'response', branch: branch.number, status, response: heard, contacts });
+    this.#handle({ kind: 'response', branch: branch.number, status, response: received, contacts });
   }
 
   onLost(branch: ProxyBranch, status: number): void {
@@ -132,12 +132,12 @@ export class ProxyCall implements RequestProxy {
     this.#handle({ kind: 'timer', branch: branch.number, timer });
   }
 
-  #handle(event: ProxyEvent<Heard>): void {
+  #handle(event: ProxyEvent<ReceivedResponse>): void {
     this.#events.push(event);
     if (!this.#isBusy) this.#take({ state: this.#state, effects: [] });
   }
 
-  #take(first: ProxyStep<Heard>): void {
+  #take(first: ProxyStep<ReceivedResponse>): void {
     this.#isBusy = true;
     try {
       let step = first;
@@ -153,7 +153,7 @@ export class ProxyCall implements RequestProxy {
     }
   }
 
-  #run(effect: ProxyEffect<Heard>): void {
+  #run(effect: ProxyEffect<ReceivedResponse>): void {
     switch (effect.kind) {
       case 'begin':
         this.#begin(effect.branch, effect.target);
@@ -178,7 +178,7 @@ export class ProxyCall implements RequestProxy {
         this.#report(effect.response);
         return;
       case 'refuse':
-        this.#refuse(effect.status, effect.response, effect.challenges);
+        this.#reject(effect.status, effect.response, effect.challenges);
         return;
       case 'done':
         this.#finish();
@@ -198,7 +198,7 @@ export class ProxyCall implements RequestProxy {
 
   #beginOn(branch: ProxyBranch, target: ProxyTarget, [flow, ...others]: readonly SipFlow[]): void {
     const { identities } = this.#options.context;
-    // Meanwhile the name of its host was being asked for.
+    // The branch may have been cancelled or timed out during the DNS lookup.
     const isWanted = this.#state.branches[branch.number] === 'calling';
     const isLoop = flow !== undefined && identities.isHere(flow.remoteAddress, flow.remotePort);
     if (flow === undefined || !isWanted || isLoop) {
@@ -264,9 +264,13 @@ export class ProxyCall implements RequestProxy {
     return bytes;
   }
 
-  #refuse(status: number, response: Heard | undefined, challenges: readonly Heard[]): void {
+  #reject(
+    status: number,
+    response: ReceivedResponse | undefined,
+    challenges: readonly ReceivedResponse[],
+  ): void {
     const { message, request, context, policy } = this.#options;
-    const others = challenges.map((heard) => heard.message);
+    const others = challenges.map((received) => received.message);
     const own = { request: message, status, reason: reasonPhrase(status), toTag: request.localTag };
     const bytes =
       response === undefined
@@ -277,7 +281,7 @@ export class ProxyCall implements RequestProxy {
     context.records.stop('application', reason, bytes);
   }
 
-  #report({ message, arrival }: Heard): void {
+  #report({ message, arrival }: ReceivedResponse): void {
     const { request, context, commandId } = this.#options;
     const owner = context.router.findTransactionOwner(request.id);
     if (owner === undefined) return;
@@ -315,13 +319,13 @@ export class ProxyCall implements RequestProxy {
   }
 }
 
-/** Undefined for what has become too long by what we added: each hop has its limit of header lines. */
+/** Returns undefined if our added headers pushed the message over the limit on header lines. */
 function findMessage(bytes: Buffer): SipMessage | undefined {
   const result = parseSipMessage(bytes);
   return result.kind === 'message' ? result.message : undefined;
 }
 
-/** RFC 3326 3: phones show no missed call for one that was answered elsewhere. */
+/** RFC 3326 3: phones do not log a missed call if it was completed elsewhere. */
 function cancelText(cause: number): string {
   return cause < 300 ? 'Call completed elsewhere' : reasonPhrase(cause);
 }

@@ -1,4 +1,4 @@
-/** The command `proxy`: which requests are proxied, and which of their branches a transaction belongs to. */
+/** Implements the `proxy` command: starts proxying requests and maps client transactions to their branches. */
 import type { ProxyCommand } from '../control/control-command.js';
 import { writeNok, writeProxyDone } from '../control/control-reply.js';
 import { invalidRequestUriText, unknownProxyText } from '../control/control-texts.js';
@@ -14,12 +14,12 @@ import { isOurUri, isTarget } from './forwarded-message.js';
 import { ProxyCall, type ProxyBranch } from './proxy-call.js';
 import type { ProxyKey } from './proxy-key.js';
 
-interface ProxyOrder {
+interface ProxyJob {
   readonly request: ServerRequest;
   readonly message: SipMessage;
-  /** Empty when no application waits for answers. */
+  /** Empty if no application is waiting for the result. */
   readonly commandId: string;
-  /** Of the application: headers to be added. */
+  /** The application's command text, which contains the headers to add. */
   readonly said: string;
 }
 
@@ -28,7 +28,10 @@ export class ProxyCalls {
   readonly #requests: ServerRequests;
   readonly #key: ProxyKey;
   readonly #byTx = new Map<ClientTx, ProxyBranch>();
-  /** The one whose transaction is being made: the layer may call back before it hands it over. */
+  /**
+   * The branch whose transaction is being created. The transaction layer may call back before it returns the
+   * transaction.
+   */
   #starting: ProxyBranch | undefined;
 
   constructor(context: EngineContext, requests: ServerRequests, key: ProxyKey) {
@@ -37,7 +40,7 @@ export class ProxyCalls {
     this.#key = key;
   }
 
-  /** Branches whose transactions are not over. */
+  /** Number of branches with an active transaction. */
   get size(): number {
     return this.#byTx.size;
   }
@@ -46,7 +49,7 @@ export class ProxyCalls {
     const ids = { messageId: application.newMessageId(), requestId: command.id };
     const request = this.#requests.find(command.transactionId);
     const message = request?.message;
-    // Answered in part, it is the application's own (RFC 3261 16.2: a proxy has said nothing yet).
+    // A request that the application has partly answered can no longer be proxied (RFC 3261 16.2).
     const isFree = request?.isAnswered === false && request.dialog === undefined;
     if (!isFree || message === undefined) {
       application.send(writeNok(ids, unknownProxyText(command.transactionId)));
@@ -57,7 +60,7 @@ export class ProxyCalls {
       application.send(writeNok(ids, invalidRequestUriText(bad)));
       return;
     }
-    if (this.#refuseLastHop(request, message) || this.#refuseExtensions(request, message)) {
+    if (this.#rejectTooManyHops(request, message) || this.#rejectExtensions(request, message)) {
       application.send(writeProxyDone(ids));
       return;
     }
@@ -65,47 +68,50 @@ export class ProxyCalls {
     this.#begin({ request, message, commandId: command.id, said: command.text }, command);
   }
 
-  /** A service that routes has decided it: nobody waits to hear how it goes. */
+  /** Proxies a request on behalf of a request handler or fallback route. No application waits for the result. */
   proxyByRule(request: ServerRequest, plan: ProxyPlan): void {
     const { message } = request;
     if (message === undefined || request.isAnswered) return;
     if (!plan.destinations.every(isTarget)) {
-      this.#requests.refuse(request, { status: 500, reason: 'Server Internal Error' });
+      this.#requests.reject(request, { status: 500, reason: 'Server Internal Error' });
       return;
     }
-    if (this.#refuseLastHop(request, message)) return;
+    if (this.#rejectTooManyHops(request, message)) return;
     this.#requests.settle(request);
     this.#begin({ request, message, commandId: '', said: '' }, plan);
   }
 
-  #refuseLastHop(request: ServerRequest, message: SipMessage): boolean {
+  #rejectTooManyHops(request: ServerRequest, message: SipMessage): boolean {
     if (message.maxForwards !== 0) return false;
     if (message.method === 'INVITE') this.#context.records.stop('application', 'call-rejected', message);
-    this.#requests.refuse(request, { status: 483, reason: 'Too Many Hops' });
+    this.#requests.reject(request, { status: 483, reason: 'Too Many Hops' });
     return true;
   }
 
-  /** RFC 3261 16.3: there is none that a proxy here does. Where a rule proxies nobody could choose another way. */
-  #refuseExtensions(request: ServerRequest, { proxyRequire }: SipMessage): boolean {
+  /**
+   * Rejects Proxy-Require, since this proxy supports no extensions (RFC 3261 16.3). Requests proxied by rule skip the
+   * check, because they have no other route.
+   */
+  #rejectExtensions(request: ServerRequest, { proxyRequire }: SipMessage): boolean {
     if (proxyRequire.length === 0) return false;
     const headers = [{ name: 'Unsupported', value: proxyRequire.join(', ') }];
-    this.#requests.refuse(request, { status: 420, reason: 'Bad Extension', headers });
+    this.#requests.reject(request, { status: 420, reason: 'Bad Extension', headers });
     return true;
   }
 
-  /** Undefined for a transaction that is not of a proxied request. */
+  /** Returns undefined if the transaction does not belong to a proxied request. */
   findBranch(tx: ClientTx): ProxyBranch | undefined {
     return this.#byTx.get(tx) ?? this.#starting;
   }
 
-  /** @returns whether the response is one to a proxied request */
+  /** @returns Whether the response belongs to a proxied request. */
   onResponse(tx: ClientTx, response: SipMessage, arrival: Arrival): boolean {
     const branch = this.findBranch(tx);
     branch?.onResponse(response, arrival);
     return branch !== undefined;
   }
 
-  /** @returns whether the transaction is one of a proxied request */
+  /** @returns Whether the transaction belongs to a proxied request. */
   onLost(tx: ClientTx, status: 408 | 503): boolean {
     const branch = this.findBranch(tx);
     branch?.onLost(status);
@@ -116,11 +122,11 @@ export class ProxyCalls {
     this.#byTx.delete(tx);
   }
 
-  #begin({ request, message, commandId, said }: ProxyOrder, plan: ProxyPlan): void {
+  #begin({ request, message, commandId, said }: ProxyJob, plan: ProxyPlan): void {
     const { identities, relayMark } = this.#context;
     const { isReaddressed = false } = plan;
     const { headers } = parseApplicationMessage(said);
-    // A Path outlives its call: nobody may prove anything by it (RFC 3327; requests by it come as new ones).
+    // A Path outlives its call, so it is not signed (RFC 3327). Requests that use it are treated as new.
     const isRegister = message.method === 'REGISTER';
     const proof = isRegister ? undefined : this.#key.routeProof(message.callId, message.from.tag ?? '');
     new ProxyCall({

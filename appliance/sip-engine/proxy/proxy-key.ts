@@ -1,26 +1,28 @@
 /**
- * How this engine recognises what it has written into the messages of others: the Record-Route of a call that it
- * proxied, the Via of a request that it forwarded without a transaction, and the origin of one that it handed to its
- * partner. Without such proof it would forward for everybody who writes our address into a Route, or a victim's into a
- * Via.
+ * Signs and verifies the values that the engine inserts into other parties' messages: the Record-Route of a proxied
+ * call, the Via of a statelessly forwarded request, and the origin of a request relayed to the partner. Without
+ * signatures the engine would forward for anyone who puts its address in a Route or a victim's address in a Via.
  *
- * The key must not change while calls last. A partner that is to go on with them after a takeover needs the same one.
+ * The key must not change during calls, and the partner needs the same key to continue them after a takeover.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
-/** 96 bits, more than anybody can try over the network. */
+/** 96 bits, too many to guess over the network. */
 export const PROOF_CHARACTERS = 24;
 
 export class ProxyKey {
   readonly #key: Buffer;
 
-  /** @param key at least 16 bytes. @throws RangeError */
+  /** @throws RangeError if the key is shorter than 16 bytes. */
   constructor(key: Buffer) {
     if (key.length < 16) throw new RangeError('the key of the proxy needs at least 16 bytes');
     this.#key = key;
   }
 
-  /** @param tag of the caller: what both sides of the call repeat until its end */
+  /**
+   * Signs a Record-Route.
+   * @param tag The caller's tag, which both sides repeat throughout the call.
+   */
   routeProof(callId: string, tag: string): string {
     return this.#prove('route', callId, tag);
   }
@@ -30,8 +32,8 @@ export class ProxyKey {
   }
 
   /**
-   * The same for a request, what comes again of it, its CANCEL and its ACK (RFC 3261 16.11).
-   * @param via under ours @param way the flow by which the request came
+   * Signs a Via. The result is the same for a request, its retransmissions, its CANCEL and its ACK (RFC 3261 16.11).
+   * @param parts `via` is the Via below ours, and `way` encodes the flow the request arrived on.
    */
   viaProof(parts: ViaParts): string {
     const { way, via, callId, cseqNumber } = parts;
@@ -42,7 +44,7 @@ export class ProxyKey {
     return isSame(proof, this.viaProof(parts));
   }
 
-  /** Of a request that the partner gets from us: whose it is. */
+  /** Signs the origin of a request relayed to the partner. */
   originProof({ origin, uri, callId, tag, cseqNumber }: OriginParts): string {
     return this.#prove('origin', origin, uri, callId, tag, String(cseqNumber));
   }
@@ -68,7 +70,7 @@ export interface OriginParts {
   readonly origin: string;
   readonly uri: string;
   readonly callId: string;
-  /** Of the caller. */
+  /** The caller's tag. */
   readonly tag: string;
   readonly cseqNumber: number;
 }

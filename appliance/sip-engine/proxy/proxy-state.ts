@@ -1,5 +1,6 @@
 /**
- * A request that is proxied to one target or several (RFC 3261 16.6 to 16.10). Decides only; proxy-call.ts does it.
+ * Pure state machine for a request proxied to one or more targets (RFC 3261 16.6 to 16.10). proxy-call.ts executes its
+ * effects.
  *
  *                      refused: next target,            ┌── 2xx of INVITE again, or
  *                      or the targets of a 3xx          │   of another branch: forwarded
@@ -14,32 +15,32 @@
  *                     └────────► Stopping ─────────────┼───┘
  *                                          no branch left
  *
- * - Searching: nobody has answered. Provisional responses but 100 go to the caller.
- * - Stopping: no other target is tried. The branches are cancelled, and what they say is waited for: one may have
- *   answered already.
- * - Answered: the caller has a 2xx.
- * - Failed: the caller has the best refusal.
+ * - Searching: no target has answered. Provisional responses other than 100 are forwarded to the caller.
+ * - Stopping: no further target is tried. The branches are cancelled and their responses awaited, because one may
+ *   already have answered.
+ * - Answered: the caller has received a 2xx.
+ * - Failed: the caller has received the best error response.
  *
- * A branch, in each of these:
+ * Each branch has its own phases:
  *
  *      calling ──1xx──► ringing ──final time-out──► expired ──► ended
  *         │                │                                      ▲
  *         ├────────────────┴──── CANCEL, 6xx ──► cancelled ───────┤
  *         └── either time-out, final response, lost ──────────────┘
  *
- * - calling: nothing has come back. One that runs into a time-out here is most likely dead: its CANCEL could not even
- *   be sent (RFC 3261 9.1), so nobody waits for it, but if it answers before everything is over, it counts.
- * - expired: its CANCEL is out; the next target is tried at once, but before the caller hears of a failure this
- *   branch has to have ended, as it may be answering at this moment. The transaction ends it in 32 s at the latest.
- * - cancelled: the same, because the caller or a 6xx wanted it.
+ * - calling: no response yet. A branch that times out here is probably unreachable and cannot be sent a CANCEL
+ *   (RFC 3261 9.1). It is not awaited, but a 2xx from it still counts if it arrives before the search ends.
+ * - expired: its CANCEL has been sent. The next target is tried immediately, but a failure is reported to the caller
+ *   only after this branch ends, because it may be answering right now. Its transaction ends it within 32 s.
+ * - cancelled: like expired, but caused by the caller's CANCEL or a 6xx.
  *
- * The next address of a target's name is a target of its own, tried where the one before was lost, silent or could not
- * serve (503); the caller hears nothing of that one (RFC 3263 4.3).
+ * Each further address of a target's host is a separate target. It is tried if the previous address failed, timed out
+ * or responded 503, and that failure is not reported to the caller (RFC 3263 4.3).
  *
- * How long an INVITE may ring without `finalTimeoutMs` is timer C of its client transaction, which sends the CANCEL.
+ * Without `finalTimeoutMs`, timer C of the client transaction limits how long an INVITE rings and sends the CANCEL.
  */
 import type { SipFlow } from '../transport/sip-flow.js';
-import { chooseBest, type BranchRefusal } from './best-response.js';
+import { chooseBest, type BranchRejection } from './best-response.js';
 
 export type ProxyStateName = 'Searching' | 'Stopping' | 'Answered' | 'Failed';
 export type BranchPhase = 'calling' | 'ringing' | 'expired' | 'cancelled' | 'ended';
@@ -47,9 +48,9 @@ export type BranchTimer = 'provisional' | 'final';
 
 export interface ProxyTarget {
   readonly uri: string;
-  /** Out of a 3xx: it replaces the Request-URI in any case (RFC 3261 16.5). */
+  /** The target comes from a 3xx, so it always replaces the Request-URI (RFC 3261 16.5). */
   readonly isRedirect: boolean;
-  /** To addresses of its name that are not tried yet; absent: the name has to be asked for. */
+  /** Flows to the host's untried addresses. Absent if the host still has to be resolved. */
   readonly flows?: readonly SipFlow[];
 }
 
@@ -57,24 +58,24 @@ export interface ProxyPolicy {
   readonly isInvite: boolean;
   readonly isSimultaneous: boolean;
   readonly followRedirects: boolean;
-  /** Until a target has to have said anything. */
+  /** Timeout for the first response from a target. */
   readonly provisionalTimeoutMs?: number | undefined;
   readonly finalTimeoutMs?: number | undefined;
 }
 
-/** @typeParam R a response, which is nothing but handed on here */
+/** @typeParam R A response, which the state machine treats as opaque. */
 export interface ProxyState<R> {
   readonly name: ProxyStateName;
   readonly policy: ProxyPolicy;
   readonly waiting: readonly ProxyTarget[];
-  /** All that were ever a target: a redirection to one of them would go in circles (RFC 3261 16.5). */
+  /** Every target so far, to prevent redirect loops (RFC 3261 16.5). */
   readonly known: readonly string[];
-  /** By number of branch, in the order they were begun. */
+  /** Indexed by branch number, in start order. */
   readonly branches: readonly BranchPhase[];
-  /** By number of branch: the same target at its next address. */
+  /** By branch number: the same target at its next address. */
   readonly others: Readonly<Record<number, ProxyTarget>>;
-  readonly refusals: readonly BranchRefusal<R>[];
-  /** By the caller. */
+  readonly refusals: readonly BranchRejection<R>[];
+  /** The caller has cancelled the request. */
   readonly isCancelled: boolean;
 }
 
@@ -84,17 +85,17 @@ export type ProxyEvent<R> =
       readonly branch: number;
       readonly status: number;
       readonly response: R;
-      /** Of a 3xx: its Contacts, the best first. */
+      /** The Contacts of a 3xx, best first. */
       readonly contacts: readonly string[];
     }
-  /** Its name has more than one address. */
+  /** The target's host resolved to more than one address. */
   | { readonly kind: 'found'; readonly branch: number; readonly other: ProxyTarget }
-  /** No final response came (408), or the request could not be sent. */
+  /** No final response arrived (408), or the request could not be sent. */
   | { readonly kind: 'lost'; readonly branch: number; readonly status: number }
   | { readonly kind: 'timer'; readonly branch: number; readonly timer: BranchTimer }
   | { readonly kind: 'cancel' };
 
-/** Why a branch is cancelled, for its Reason (RFC 3326): the status of somebody else's answer; 0: nothing to say. */
+/** Cause for the CANCEL's Reason header (RFC 3326): the status of another branch's response, or 0 for none. */
 type CancelCause = number;
 
 export type ProxyEffect<R> =
@@ -107,18 +108,20 @@ export type ProxyEffect<R> =
       readonly delayMs: number;
     }
   | { readonly kind: 'stopTimer'; readonly branch: number; readonly timer: BranchTimer }
-  /** A 1xx or 2xx goes to the caller. */
+  /** Forwards a 1xx or 2xx to the caller. */
   | { readonly kind: 'forward'; readonly response: R }
-  /** A final response is told to the application. */
+  /** Reports a final response to the application. */
   | { readonly kind: 'report'; readonly response: R }
-  /** The caller gets a refusal: that response, or one of our own; challenges of other targets go with it. */
+  /**
+   * Sends the caller an error response, either received or generated, together with the challenges of other targets.
+   */
   | {
       readonly kind: 'refuse';
       readonly status: number;
       readonly response: R | undefined;
       readonly challenges: readonly R[];
     }
-  /** The application hears nothing more, and no timer is of use any more. */
+  /** Sends the final notification to the application and stops all timers. */
   | { readonly kind: 'done' };
 
 export interface ProxyStep<R> {
@@ -126,7 +129,7 @@ export interface ProxyStep<R> {
   readonly effects: readonly ProxyEffect<R>[];
 }
 
-/** Of one request: whoever redirects us on and on comes to an end. */
+/** Limit on targets per request, which ends endless redirects. */
 const TARGETS_MAX = 100;
 
 export function startProxy<R>(destinations: readonly string[], policy: ProxyPolicy): ProxyStep<R> {
@@ -141,7 +144,7 @@ export function startProxy<R>(destinations: readonly string[], policy: ProxyPoli
     isCancelled: false,
     waiting: known.map((uri) => ({ uri, isRedirect: false })),
   };
-  return goOn<R>(state, []);
+  return advance<R>(state, []);
 }
 
 export function nextProxyState<R>(state: ProxyState<R>, event: ProxyEvent<R>): ProxyStep<R> {
@@ -154,10 +157,10 @@ export function nextProxyState<R>(state: ProxyState<R>, event: ProxyEvent<R>): P
       return { state: { ...state, others: { ...state.others, [event.branch]: event.other } }, effects: [] };
     case 'response':
       if (event.status < 200) return onProvisional(state, event, phase);
-      return event.status < 300 ? onSuccess(state, event) : onRefusal(state, event, phase);
+      return event.status < 300 ? onSuccess(state, event) : onRejection(state, event, phase);
     case 'lost': {
       if (phase === 'ended') return { state, effects: [] };
-      return goOn(...leaveAddress(state, event.branch, { status: event.status, response: undefined }));
+      return advance(...failOverAddress(state, event.branch, { status: event.status, response: undefined }));
     }
     case 'timer':
       return onTimer(state, event, phase);
@@ -169,16 +172,16 @@ type Response<R> = Extract<ProxyEvent<R>, { kind: 'response' }>;
 function whenOver<R>(state: ProxyState<R>, event: ProxyEvent<R>): ProxyStep<R> {
   const isSuccess = event.kind === 'response' && event.status >= 200 && event.status < 300;
   const isWanted = isSuccess && state.name === 'Answered' && state.policy.isInvite;
-  // Each callee who picked up goes on repeating its 2xx until the caller acknowledges it (RFC 3261 16.7, step 5).
+  // Forward every 2xx: each callee that answered retransmits until the caller acknowledges it (RFC 3261 16.7, step 5).
   return { state, effects: isWanted ? [{ kind: 'forward', response: event.response }] : [] };
 }
 
 function onProvisional<R>(state: ProxyState<R>, event: Response<R>, phase: BranchPhase): ProxyStep<R> {
   if (phase !== 'calling' && phase !== 'ringing') return { state, effects: [] };
   const effects: ProxyEffect<R>[] = phase === 'calling' ? stopTimer(state, event.branch, 'provisional') : [];
-  // RFC 4320 4.1: of other requests only a 100 may be told, and that is every hop's own.
-  const isTold = state.policy.isInvite && event.status > 100 && state.name === 'Searching';
-  if (isTold) effects.push({ kind: 'forward', response: event.response });
+  // RFC 4320 4.1: non-INVITE requests may only get a 100, which is hop-by-hop.
+  const shouldSend = state.policy.isInvite && event.status > 100 && state.name === 'Searching';
+  if (shouldSend) effects.push({ kind: 'forward', response: event.response });
   return { state: withPhase(state, event.branch, 'ringing'), effects };
 }
 
@@ -194,27 +197,27 @@ function onSuccess<R>(state: ProxyState<R>, event: Response<R>): ProxyStep<R> {
   return { state: { ...stopped, name: 'Answered', waiting: [] }, effects };
 }
 
-function onRefusal<R>(state: ProxyState<R>, event: Response<R>, phase: BranchPhase): ProxyStep<R> {
+function onRejection<R>(state: ProxyState<R>, event: Response<R>, phase: BranchPhase): ProxyStep<R> {
   if (phase === 'ended') return { state, effects: [] };
   const { branch, status, response } = event;
   const report: ProxyEffect<R> = { kind: 'report', response };
-  const fresh = freshTargets(state, event);
+  const fresh = newTargets(state, event);
   if (fresh.length > 0) {
     const [ended, effects] = endBranch(state, branch, undefined);
     const known = [...state.known, ...fresh.map(({ uri }) => uri)];
-    return goOn({ ...ended, known, waiting: [...fresh, ...state.waiting] }, [report, ...effects]);
+    return advance({ ...ended, known, waiting: [...fresh, ...state.waiting] }, [report, ...effects]);
   }
-  // What our own CANCEL made of it is no news: the target did not answer in time.
+  // A 487 caused by our own CANCEL counts as a timeout.
   const isTimeout = phase === 'expired' && status === 487;
   const refusal = isTimeout ? { status: 408, response: undefined } : { status, response };
-  const [ended, effects] = (status === 503 ? leaveAddress : endBranch)(state, branch, refusal);
-  if (status < 600) return goOn(ended, [report, ...effects]);
+  const [ended, effects] = (status === 503 ? failOverAddress : endBranch)(state, branch, refusal);
+  if (status < 600) return advance(ended, [report, ...effects]);
   const [stopped, cancels] = cancelAll(ended, status);
-  return goOn({ ...stopped, name: 'Stopping', waiting: [] }, [report, ...effects, ...cancels]);
+  return advance({ ...stopped, name: 'Stopping', waiting: [] }, [report, ...effects, ...cancels]);
 }
 
-/** Where a 3xx leads to, when it is followed. */
-function freshTargets<R>(state: ProxyState<R>, event: Response<R>): ProxyTarget[] {
+/** Returns the new targets of a 3xx, if redirects are followed. */
+function newTargets<R>(state: ProxyState<R>, event: Response<R>): ProxyTarget[] {
   if (event.status >= 400 || !state.policy.followRedirects || state.name !== 'Searching') return [];
   return [...new Set(event.contacts)]
     .filter((uri) => !state.known.includes(uri))
@@ -232,22 +235,22 @@ function onTimer<R>(
   if (!isDue) return { state, effects: [] };
   const { isInvite } = state.policy;
   const cancel: ProxyEffect<R>[] = isInvite ? [{ kind: 'cancel', branch, cause: 0 }] : [];
-  if (isInvite && phase === 'ringing') return goOn(withPhase(state, branch, 'expired'), cancel);
-  const end = timer === 'provisional' ? leaveAddress : endBranch;
+  if (isInvite && phase === 'ringing') return advance(withPhase(state, branch, 'expired'), cancel);
+  const end = timer === 'provisional' ? failOverAddress : endBranch;
   const [ended, effects] = end(state, branch, { status: 408, response: undefined });
-  return goOn(ended, [...cancel, ...effects]);
+  return advance(ended, [...cancel, ...effects]);
 }
 
-/** Of an INVITE; other requests are not cancelled (RFC 3261 9.1). */
+/** Only an INVITE can be cancelled (RFC 3261 9.1). */
 function whenCancelled<R>(state: ProxyState<R>): ProxyStep<R> {
   const isUnderWay = state.name === 'Searching' || state.name === 'Stopping';
   if (!isUnderWay || !state.policy.isInvite) return { state, effects: [] };
   const [stopped, effects] = cancelAll(state, 0);
-  return goOn({ ...stopped, name: 'Stopping', waiting: [], isCancelled: true }, effects);
+  return advance({ ...stopped, name: 'Stopping', waiting: [], isCancelled: true }, effects);
 }
 
-/** Begins what can be begun now, and ends what has come to its end. */
-function goOn<R>(state: ProxyState<R>, before: readonly ProxyEffect<R>[]): ProxyStep<R> {
+/** Starts the branches that can start now, and fails the request once all branches have ended. */
+function advance<R>(state: ProxyState<R>, before: readonly ProxyEffect<R>[]): ProxyStep<R> {
   const effects = [...before];
   let next = state;
   const isBusy = (): boolean => next.branches.some((phase) => phase === 'calling' || phase === 'ringing');
@@ -270,12 +273,12 @@ function fail<R>(state: ProxyState<R>, effects: readonly ProxyEffect<R>[]): Prox
     const isOther = refusal.response !== best.response && (refusal.status === 401 || refusal.status === 407);
     return isChallenge && isOther && refusal.response !== undefined ? [refusal.response] : [];
   });
-  // RFC 4320 4.2: a 408 to anything but INVITE comes too late to do good.
-  const isTold = state.policy.isInvite || !isSilent;
+  // RFC 4320 4.2: a 408 to a non-INVITE request would arrive too late to be useful.
+  const shouldSend = state.policy.isInvite || !isSilent;
   const refuse: ProxyEffect<R> = { kind: 'refuse', status, response: best.response, challenges };
   return {
     state: { ...state, name: 'Failed' },
-    effects: [...effects, ...(isTold ? [refuse] : []), { kind: 'done' }],
+    effects: [...effects, ...(shouldSend ? [refuse] : []), { kind: 'done' }],
   };
 }
 
@@ -284,22 +287,25 @@ function withPhase<R>(state: ProxyState<R>, branch: number, phase: BranchPhase):
   return { ...state, branches: state.branches.with(branch, phase) };
 }
 
-/** @param refusal undefined when nobody is to hear of it */
+/** @param refusal Undefined if the failure must not be reported. */
 function endBranch<R>(
   state: ProxyState<R>,
   branch: number,
-  refusal: BranchRefusal<R> | undefined,
+  refusal: BranchRejection<R> | undefined,
 ): [ProxyState<R>, ProxyEffect<R>[]] {
   const ended = withPhase(state, branch, 'ended');
   const refusals = refusal === undefined ? state.refusals : [...state.refusals, refusal];
   return [{ ...ended, refusals }, stopTimers(state, branch)];
 }
 
-/** @param refusal counts where the target has no other address */
-function leaveAddress<R>(
+/**
+ * Ends a branch and queues the target's next address.
+ * @param refusal Recorded only if there is no other address.
+ */
+function failOverAddress<R>(
   state: ProxyState<R>,
   branch: number,
-  refusal: BranchRefusal<R>,
+  refusal: BranchRejection<R>,
 ): [ProxyState<R>, ProxyEffect<R>[]] {
   const phase = state.branches[branch];
   const other = phase === 'calling' || phase === 'ringing' ? state.others[branch] : undefined;
@@ -308,7 +314,7 @@ function leaveAddress<R>(
   return [{ ...ended, waiting: [other, ...ended.waiting] }, effects];
 }
 
-/** Every branch of an INVITE that is not cancelled yet. */
+/** Cancels every active branch of an INVITE. */
 function cancelAll<R>(state: ProxyState<R>, cause: CancelCause): [ProxyState<R>, ProxyEffect<R>[]] {
   if (!state.policy.isInvite) return [state, []];
   const effects: ProxyEffect<R>[] = [];

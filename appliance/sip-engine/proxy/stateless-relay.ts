@@ -1,9 +1,9 @@
 /**
- * Requests inside calls that this engine has proxied and stayed in (RFC 3261 16.11, 16.12): forwarded by their Route,
- * without a transaction, so that such calls need no state here and go on at a node that never saw them.
+ * Statelessly forwards in-dialog requests of record-routed calls by their Route (RFC 3261 16.11, 16.12). Such calls
+ * need no state in the engine and continue on a node that has never seen them.
  *
- * Invariants: only what carries our proof in its Route is forwarded (proxy-key.ts), everything else is treated as if
- * this class were not there; a response goes only where its request came from; nothing is sent in a circle.
+ * Invariants: only requests with our signature in their Route are forwarded (proxy-key.ts), and all others are
+ * processed normally; a response goes only to where its request came from; nothing is forwarded in a loop.
  */
 import { buildResponse } from '../engine/uas/build-response.js';
 import type { EngineContext } from '../engine/engine-context.js';
@@ -16,21 +16,24 @@ import type { SipFlow } from '../transport/sip-flow.js';
 import { buildForwarded, buildReturned, findOwnRoutes, isHereUri } from './forwarded-message.js';
 import { PROOF_CHARACTERS, type ProxyKey } from './proxy-key.js';
 
-/** Behind the address's id in a branch: no branch of a transaction goes on like this (transaction-key.ts). */
+/** Follows the address ID in a branch. No transaction branch has this marker (transaction-key.ts). */
 const MARK = '-r';
 const NO_CONNECTION = 'u';
 
 /**
- * The flow by which a request came, as far as its Via does not tell: `5060.u.10.77.0.11`, with the number of the
- * connection instead of `u` for a stream. Part of our branch, since nothing else comes back with the response.
+ * Encodes the parts of the incoming flow that the Via lacks: `5060.u.10.77.0.11`, with the connection ID instead of `u`
+ * for a stream. It goes into our branch, the only data that comes back with the response.
  */
-function wayText({ localPort, connectionId, localAddress }: SipFlow): string {
+function encodeFlow({ localPort, connectionId, localAddress }: SipFlow): string {
   const connection = connectionId === undefined ? NO_CONNECTION : String(connectionId);
   return `${String(localPort)}.${connection}.${localAddress.replaceAll(':', '_')}`;
 }
 
-/** @param via as stamped by us; the way has been proved to be ours */
-function flowBack(way: string, via: Via): SipFlow {
+/**
+ * Decodes the flow for a response. The encoded flow must already have been verified.
+ * @param via The Via that we stamped.
+ */
+function decodeFlow(way: string, via: Via): SipFlow {
   const [port = '', connection = '', ...address] = way.split('.');
   const { transport } = via;
   const protocol = transport === 'TLS' ? 'tls' : transport === 'TCP' ? 'tcp' : 'udp';
@@ -56,8 +59,10 @@ export class StatelessRelay {
   }
 
   /**
-   * @param request with its top Via stamped @param flow on which responses go back
-   * @returns whether it has been dealt with
+   * Forwards a request if it belongs to a proxied call.
+   * @param request The request with its top Via stamped.
+   * @param flow The flow for responses.
+   * @returns Whether the request was handled.
    */
   takeRequest(request: SipMessage, flow: SipFlow): boolean {
     const { identities, dialogs } = this.#context;
@@ -72,7 +77,7 @@ export class StatelessRelay {
     return true;
   }
 
-  /** @returns whether it has been dealt with; one to a request of a transaction has not */
+  /** @returns Whether the response was handled. A response that belongs to a transaction is not. */
   takeResponse(response: SipMessage): boolean {
     const { branch = '' } = response.via;
     const mark = branch.indexOf('-');
@@ -82,12 +87,12 @@ export class StatelessRelay {
     const way = branch.slice(start + PROOF_CHARACTERS + 1);
     const via = response.vias[1];
     if (via === undefined || !this.#key.isViaProof(proof, this.#viaParts(response, via, way))) return true;
-    const back = flowBack(way, via);
+    const back = decodeFlow(way, via);
     if (this.#context.routes.isAlive(back)) this.#send(buildReturned(response), back);
     return true;
   }
 
-  /** Of whichever side called: the tag of the caller stands in From or in To. */
+  /** Verifies the signature for a request from either side: the caller's tag may be in From or To. */
   #isProved(request: SipMessage, proof: string): boolean {
     const { callId, from, to } = request;
     return [from.tag, to.tag].some((tag) => this.#key.isRouteProof(proof, callId, tag ?? ''));
@@ -117,7 +122,7 @@ export class StatelessRelay {
       return;
     }
     const identity = identities.of(to);
-    const way = wayText(from);
+    const way = encodeFlow(from);
     const proof = this.#key.viaProof(this.#viaParts(request, request.via, way));
     const branch = `z9hG4bK${identity.addressId}${MARK}${proof}.${way}`;
     this.#send(buildForwarded(request, { via: viaValue(identity, branch), usedRoutes }), to);

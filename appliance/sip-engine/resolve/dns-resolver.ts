@@ -1,15 +1,15 @@
 /**
- * Names -> addresses to try, in order (RFC 3263 4.2). Numeric targets and what is cached are answered at once,
- * without a promise: nearly every request of a hospital goes to an address.
+ * Resolves a target to an ordered list of addresses (RFC 3263 4.2). Numeric and cached targets are returned
+ * synchronously, since nearly all requests in a hospital go to an IP address.
  *
- * Invariant: every question ends within its deadline, and the number of questions and answers is bounded. A name
- * that does not resolve is an empty list, never an exception: what it means is the caller's to say (503).
+ * Invariant: every lookup ends within its deadline, and pending queries and cached results are bounded. An unresolvable
+ * name yields an empty list rather than an exception; the caller decides how to respond (503).
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { SipProtocol } from '../transport/sip-flow.js';
 import type { ResolveTarget } from './next-hop.js';
-import { QuestionCache } from './question-cache.js';
+import { QueryCache } from './query-cache.js';
 import { orderServers, type SrvRecord } from './srv-order.js';
 
 export interface Address {
@@ -19,10 +19,10 @@ export interface Address {
   readonly port: number;
 }
 
-/** The questions; both reject when there is no such name, as those of Node do. */
+/** DNS queries. Like Node's, both reject if the name does not exist. */
 export interface DnsFunctions {
   readonly resolveSrv: (name: string) => Promise<readonly SrvRecord[]>;
-  /** All addresses, best first; with those of the hosts file, which DNS does not know. */
+  /** Returns all addresses, best first, including those from the hosts file. */
   readonly lookup: (host: string) => Promise<readonly string[]>;
 }
 
@@ -34,15 +34,15 @@ export interface DnsResolverOptions {
 }
 
 export interface DnsLimits {
-  /** For all questions about one target together. */
+  /** Total timeout for all queries for one target. */
   readonly deadlineMs: number;
-  /** Node tells no TTL of SRV records and of what the hosts file says. */
+  /** Fixed cache lifetime, because Node exposes no TTL for SRV records or hosts file entries. */
   readonly answerMs: number;
   readonly noAnswerMs: number;
-  /** Of each kind. */
+  /** Limit per cache (SRV and host). */
   readonly answersMax: number;
   readonly openMax: number;
-  /** Addresses of one target: who tries more has no call left by then. */
+  /** Limit on addresses per target. The call would time out before more could be tried. */
   readonly addressesMax: number;
 }
 
@@ -60,7 +60,7 @@ const NOTHING: readonly Address[] = [];
 type HostTarget = Exclude<ResolveTarget, { readonly kind: 'address' }>;
 type ServiceTarget = Extract<ResolveTarget, { readonly kind: 'service' }>;
 
-/** RFC 2782: a target "." says that the service is decidedly not there. */
+/** RFC 2782: the target "." means that the service is decidedly not available. */
 function isDenied(servers: readonly SrvRecord[]): boolean {
   return servers.length === 1 && (servers[0]?.name === '.' || servers[0]?.name === '');
 }
@@ -68,24 +68,24 @@ function isDenied(servers: readonly SrvRecord[]): boolean {
 export class DnsResolver {
   readonly #options: DnsResolverOptions;
   readonly #limits: DnsLimits;
-  readonly #servers: QuestionCache<SrvRecord>;
-  readonly #hosts: QuestionCache<string>;
+  readonly #servers: QueryCache<SrvRecord>;
+  readonly #hosts: QueryCache<string>;
 
   constructor(options: DnsResolverOptions) {
     this.#options = options;
     this.#limits = { ...LIMITS, ...options.limits };
     const { clock, dns } = options;
     const { deadlineMs } = this.#limits;
-    this.#servers = new QuestionCache({
+    this.#servers = new QueryCache({
       clock,
       ...this.#limits,
-      // Half of the time at most: where DNS is away, the hosts file may still know the name.
-      ask: (name) => this.#inTime(dns.resolveSrv(name), deadlineMs / 2),
+      // Use at most half the time, so that the hosts file can still resolve the name if DNS is down.
+      ask: (name) => this.#withTimeout(dns.resolveSrv(name), deadlineMs / 2),
     });
-    this.#hosts = new QuestionCache({
+    this.#hosts = new QueryCache({
       clock,
       ...this.#limits,
-      ask: (host) => this.#inTime(dns.lookup(host), deadlineMs),
+      ask: (host) => this.#withTimeout(dns.lookup(host), deadlineMs),
     });
   }
 
@@ -96,13 +96,13 @@ export class DnsResolver {
     };
   }
 
-  /** @returns where to try, in order; empty when the name leads nowhere. Never rejects */
+  /** @returns The addresses to try, in order, or none if the name does not resolve. Never rejects. */
   resolve(target: ResolveTarget): readonly Address[] | Promise<readonly Address[]> {
     if (target.kind === 'address') {
       const { protocol, address, port } = target;
       return [{ protocol, address, port }];
     }
-    return this.#findKnown(target) ?? this.#ask(target);
+    return this.#findKnown(target) ?? this.#query(target);
   }
 
   #findKnown(target: HostTarget): readonly Address[] | undefined {
@@ -111,24 +111,24 @@ export class DnsResolver {
     return this.#combine(target, servers, (host) => this.#hosts.find(host));
   }
 
-  /** Both questions together have one deadline: what has come by then is what there is. */
-  async #ask(target: HostTarget): Promise<readonly Address[]> {
-    const answered = target.kind === 'host' ? this.#askHost(target) : this.#askService(target);
+  /** The SRV and address queries share one deadline. */
+  async #query(target: HostTarget): Promise<readonly Address[]> {
+    const answered = target.kind === 'host' ? this.#queryHost(target) : this.#queryService(target);
     try {
-      return await this.#inTime(answered, this.#limits.deadlineMs);
+      return await this.#withTimeout(answered, this.#limits.deadlineMs);
     } catch {
       return NOTHING;
     }
   }
 
-  async #askHost({ protocol, host, port }: HostTarget): Promise<readonly Address[]> {
+  async #queryHost({ protocol, host, port }: HostTarget): Promise<readonly Address[]> {
     const addresses = await this.#hosts.ask(host);
-    return this.#place(addresses, protocol, port);
+    return this.#toAddresses(addresses, protocol, port);
   }
 
-  async #askService(target: ServiceTarget): Promise<readonly Address[]> {
+  async #queryService(target: ServiceTarget): Promise<readonly Address[]> {
     const servers = await this.#servers.ask(target.service);
-    if (servers.length === 0) return this.#askHost(target);
+    if (servers.length === 0) return this.#queryHost(target);
     const found = new Map<string, readonly string[]>();
     const names = new Set(servers.slice(0, this.#limits.addressesMax).map(({ name }) => name));
     const ask = async (name: string): Promise<void> => {
@@ -138,7 +138,7 @@ export class DnsResolver {
     return this.#combine(target, servers, (host) => found.get(host) ?? []) ?? NOTHING;
   }
 
-  /** @returns undefined when `find` does not know one of the hosts */
+  /** @returns undefined if `find` does not know one of the hosts. */
   #combine(
     { protocol, host, port }: HostTarget,
     servers: readonly SrvRecord[],
@@ -147,23 +147,23 @@ export class DnsResolver {
     if (isDenied(servers)) return NOTHING;
     if (servers.length === 0) {
       const addresses = find(host);
-      return addresses && this.#place(addresses, protocol, port);
+      return addresses && this.#toAddresses(addresses, protocol, port);
     }
     const all: Address[] = [];
     for (const server of orderServers(servers.slice(0, this.#limits.addressesMax), this.#options.rng)) {
       const addresses = find(server.name);
       if (addresses === undefined) return undefined;
-      all.push(...this.#place(addresses, protocol, server.port));
+      all.push(...this.#toAddresses(addresses, protocol, server.port));
     }
     return all.slice(0, this.#limits.addressesMax);
   }
 
-  #place(addresses: readonly string[], protocol: SipProtocol, port: number): readonly Address[] {
+  #toAddresses(addresses: readonly string[], protocol: SipProtocol, port: number): readonly Address[] {
     return addresses.slice(0, this.#limits.addressesMax).map((address) => ({ protocol, address, port }));
   }
 
-  /** Rejects when the time is up; what comes later is let go. */
-  #inTime<T>(answer: Promise<T>, deadlineMs: number): Promise<T> {
+  /** Rejects at the deadline and ignores any later result. */
+  #withTimeout<T>(answer: Promise<T>, deadlineMs: number): Promise<T> {
     return new Promise((resolve, reject) => {
       const timer = this.#options.clock.schedule(deadlineMs, () => {
         reject(new Error('no answer in time'));

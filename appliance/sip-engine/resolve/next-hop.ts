@@ -1,7 +1,7 @@
 /**
- * Where a request goes (RFC 3261 8.1.2 and 12.2.1.1), and by which questions to DNS the place is found (RFC 3263 4.1
- * and 4.2). Decides only: dns-resolver.ts asks. NAPTR is not asked for; a name without port is looked up by SRV for
- * the one transport that was chosen.
+ * Determines a request's next hop (RFC 3261 8.1.2 and 12.2.1.1) and the DNS queries needed to locate it (RFC 3263 4.1
+ * and 4.2). Pure: dns-resolver.ts performs the queries. NAPTR is not used; a name without a port is looked up by SRV
+ * for the chosen transport only.
  */
 import { isIP } from 'node:net';
 import { plainAddress } from '../message/ip-address.js';
@@ -9,16 +9,16 @@ import type { SipUri } from '../message/sip-uri.js';
 import type { SipProtocol } from '../transport/sip-flow.js';
 
 export type ResolveTarget =
-  /** The place itself. */
+  /** A numeric address, which needs no lookup. */
   | {
       readonly kind: 'address';
       readonly protocol: SipProtocol;
       readonly address: string;
       readonly port: number;
     }
-  /** A/AAAA: the port is known. */
+  /** A/AAAA lookup; the port is known. */
   | { readonly kind: 'host'; readonly protocol: SipProtocol; readonly host: string; readonly port: number }
-  /** SRV; where there is none, A/AAAA of `host` with `port`. */
+  /** SRV lookup, falling back to A/AAAA of `host` with `port`. */
   | {
       readonly kind: 'service';
       readonly protocol: SipProtocol;
@@ -29,14 +29,14 @@ export type ResolveTarget =
 
 export type NextHop =
   | { readonly kind: 'target'; readonly target: ResolveTarget }
-  /** A transport that the engine has not, or one that a sips URI rules out. */
+  /** The transport is unsupported, or not allowed for a sips URI. */
   | { readonly kind: 'noTransport'; readonly transport: string };
 
 export interface NextHopInput {
   readonly requestUri: SipUri;
-  /** URIs of the Route headers, top first, as the request will carry them. */
+  /** URIs of the request's Route headers, topmost first. */
   readonly routes: readonly SipUri[];
-  /** Used when nothing else says where to go; a pre-loaded route set wins (RFC 3261 8.1.2). */
+  /** Used only if there is no pre-loaded route set (RFC 3261 8.1.2). */
   readonly outboundProxy?: SipUri | undefined;
 }
 
@@ -47,8 +47,8 @@ export function defaultPort(protocol: SipProtocol): number {
 }
 
 /**
- * A strict router's URI has no `lr`: it has been moved into the Request-URI before (RFC 3261 12.2.1.1), so that the
- * request goes to the Request-URI whatever the routes say.
+ * Chooses the URI to resolve. With strict routing (no `lr`), the router's URI has already been moved into the
+ * Request-URI (RFC 3261 12.2.1.1), so the request goes there regardless of the routes.
  */
 function chooseUri({ requestUri, routes, outboundProxy }: NextHopInput): SipUri {
   const [first] = routes;
@@ -56,7 +56,7 @@ function chooseUri({ requestUri, routes, outboundProxy }: NextHopInput): SipUri 
   return first.params['lr'] === undefined ? requestUri : first;
 }
 
-/** RFC 3263 4.1; without a word about it, and without NAPTR, it is UDP for sip and TLS for sips. */
+/** RFC 3263 4.1: without a transport parameter or NAPTR, sip uses UDP and sips uses TLS. */
 function findProtocol(uri: SipUri, isSecure: boolean): SipProtocol | undefined {
   const transport = uri.params['transport'];
   if (transport === undefined || transport === true) return isSecure ? 'tls' : 'udp';
@@ -66,7 +66,7 @@ function findProtocol(uri: SipUri, isSecure: boolean): SipProtocol | undefined {
   return wanted === 'udp' || wanted === 'tcp' || wanted === 'tls' ? wanted : undefined;
 }
 
-/** RFC 3263 4: `maddr` stands for the host. */
+/** RFC 3263 4: `maddr` overrides the host. */
 function targetHost(uri: SipUri): string {
   const { maddr } = uri.params;
   return plainAddress(typeof maddr === 'string' && maddr !== '' ? maddr : uri.host);
@@ -79,7 +79,7 @@ function makeTarget(host: string, port: number | undefined, protocol: SipProtoco
   return { kind: 'service', protocol, service: SERVICES[protocol] + host, host, port: known };
 }
 
-/** The place of one URI, whatever message goes there. */
+/** Returns the resolution target for a single URI. */
 export function targetOfUri(uri: SipUri, isSecure: boolean = uri.scheme === 'sips'): NextHop {
   const protocol = findProtocol(uri, isSecure);
   if (protocol === undefined) return { kind: 'noTransport', transport: String(uri.params['transport']) };
@@ -88,6 +88,6 @@ export function targetOfUri(uri: SipUri, isSecure: boolean = uri.scheme === 'sip
 
 export function decideNextHop(input: NextHopInput): NextHop {
   const uri = chooseUri(input);
-  // RFC 3261 8.1.2: a sips Request-URI makes every hop secure, whatever the URI of the hop says.
+  // RFC 3261 8.1.2: a sips Request-URI requires TLS on every hop, regardless of the hop's URI.
   return targetOfUri(uri, input.requestUri.scheme === 'sips' || uri.scheme === 'sips');
 }

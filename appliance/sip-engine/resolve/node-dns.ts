@@ -1,8 +1,8 @@
-/** The questions of dns-resolver.ts, asked by Node. */
+/** Implements the queries of dns-resolver.ts with Node's DNS functions. */
 import { lookup, Resolver } from 'node:dns/promises';
 import type { DnsFunctions } from './dns-resolver.js';
 
-/** One try of c-ares; the deadline of dns-resolver.ts is above all tries. */
+/** Timeout of one c-ares attempt. The deadline in dns-resolver.ts covers all attempts. */
 const TRY_MS = 1000;
 const TRIES = 2;
 
@@ -10,7 +10,7 @@ export function nodeDns(): DnsFunctions {
   const resolver = new Resolver({ timeout: TRY_MS, tries: TRIES });
   return {
     resolveSrv: (name) => resolver.resolveSrv(name),
-    // getaddrinfo knows /etc/hosts and sorts by RFC 6724; it runs in Node's pool of threads and cannot be stopped.
+    // getaddrinfo reads /etc/hosts and sorts by RFC 6724. It runs in Node's thread pool and cannot be cancelled.
     lookup: async (host) => {
       const found = await lookup(host, { all: true, order: 'verbatim' });
       return found.map(({ address }) => address);

@@ -1,4 +1,4 @@
-/** In which order the servers of a service are tried (RFC 2782, "Usage rules" and the algorithm under "Weight"). */
+/** Orders SRV records (RFC 2782, "Usage rules" and the algorithm under "Weight"). */
 import type { Rng } from '../../../cluster/base/rng.js';
 
 export interface SrvRecord {
@@ -8,7 +8,7 @@ export interface SrvRecord {
   readonly weight: number;
 }
 
-/** Draws one by its weight and takes it out of the list; those of weight 0 come first in the running sum. */
+/** Removes and returns one record, chosen at random by weight. Records with weight 0 come first in the running sum. */
 function draw(records: SrvRecord[], rng: Rng): SrvRecord {
   const total = records.reduce((sum, { weight }) => sum + weight, 0);
   let left = rng.integer(0, total);
@@ -23,7 +23,7 @@ function byWeight(records: readonly SrvRecord[], rng: Rng): SrvRecord[] {
   return ordered;
 }
 
-/** Lowest priority first; within one, drawn by weight. */
+/** Sorts by ascending priority, and randomly by weight within each priority. */
 export function orderServers(records: readonly SrvRecord[], rng: Rng): readonly SrvRecord[] {
   const priorities = [...new Set(records.map(({ priority }) => priority))].sort((a, b) => a - b);
   return priorities.flatMap((priority) =>

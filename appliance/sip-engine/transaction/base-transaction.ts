@@ -1,6 +1,6 @@
 /**
- * What both sides of a transaction have in common: doing the effects of a step. Only what the user does is allowed
- * to throw, and is caught; so a step is always done to its end and no transaction stays behind half done.
+ * Base class of client and server transactions, which executes the effects of a step. Only transaction user callbacks
+ * may throw, and those errors are caught, so a step always completes and never leaves a transaction half-updated.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { loadMessage, type StoredMessage } from './stored-message.js';
@@ -15,7 +15,7 @@ import type {
 } from './transaction-port.js';
 import type { TimerName, TransactionEffect, TransactionSettings } from './transaction-step.js';
 
-/** What transactions need of the layer they belong to. */
+/** What transactions need from their layer. */
 export interface TransactionCore<M, F extends Flow> {
   readonly clock: Clock;
   readonly wheel: TimerWheel;
@@ -23,18 +23,18 @@ export interface TransactionCore<M, F extends Flow> {
   readonly messages: MessageAccess<M>;
   readonly user: TransactionUser<M, F>;
   readonly settings: TransactionSettings;
-  /** Runs code of others and reports what it throws. */
+  /** Runs external code and reports any exception. */
   guard(transaction: Transaction<M, F>, run: () => void): void;
-  /** Takes it out of the maps. */
+  /** Removes the transaction from the layer's maps. */
   forget(transaction: Transaction<M, F>): void;
-  /** Sends the CANCEL of an INVITE as a transaction of its own, of which the user does not hear. */
+  /** Sends an INVITE's CANCEL as a separate transaction that is hidden from the transaction user. */
   sendCancel(inviteKey: string, cancel: Buffer, flow: F): void;
-  /** The INVITE that a CANCEL means. */
+  /** Finds the INVITE that a CANCEL refers to. */
   findCancelled(cancel: M): Transaction<M, F> | undefined;
 }
 
-/** What a step is about. */
-export interface Occasion<M> {
+/** The message or error that triggered a step. */
+export interface StepInput<M> {
   readonly message?: M;
   readonly error?: unknown;
 }
@@ -47,12 +47,12 @@ const NO_TIMERS: readonly WheelTimer[] = [];
 export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget, WireSender {
   readonly key: string;
   readonly method: string;
-  /** Where it sends to; when that connection is gone, the core finds another way (RFC 3261 section 18.2.2). */
+  /** The flow to send on. If its connection closes, the core finds another (RFC 3261 section 18.2.2). */
   readonly flow: F;
   protected readonly core: TransactionCore<M, F>;
-  /** A new array for each change: one of the right length takes a third of the memory of one that may grow. */
+  /** Replaced on each change: an exactly sized array takes a third of the memory of a growable one. */
   #timers: readonly WheelTimer[] = NO_TIMERS;
-  /** Above 0 while effects are being done. */
+  /** Greater than 0 while effects are running. */
   #depth = 0;
   #phase: 'live' | 'ending' | 'ended' = 'live';
   #sendError: { readonly error: unknown } | undefined;
@@ -65,8 +65,8 @@ export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget,
   }
 
   protected abstract readonly self: Transaction<M, F>;
-  protected abstract send(what: SendEffect['what'], occasion: Occasion<M>): void;
-  protected abstract deliver(what: DeliverEffect['what'], occasion: Occasion<M>): void;
+  protected abstract send(what: SendEffect['what'], input: StepInput<M>): void;
+  protected abstract deliver(what: DeliverEffect['what'], input: StepInput<M>): void;
   protected abstract onTransportError(error: unknown): void;
   abstract onTimer(timer: string): void;
 
@@ -74,20 +74,20 @@ export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget,
     return this.#phase !== 'live';
   }
 
-  /** Ends it without a word to anybody but `onTerminated`: the core gives up what it belongs to, or shuts down. */
+  /** Ends the transaction silently, calling only `onTerminated`. Used when the core drops its owner or shuts down. */
   abandon(): void {
     this.run([{ kind: 'terminate' }], {});
   }
 
-  /** An error during a step waits for its end, as it would if the network had reported it a moment later. */
+  /** An error during a step is deferred until the step ends, as if the network had reported it slightly later. */
   onSendError(error: unknown): void {
     if (this.#depth > 0) this.#sendError = { error };
     else this.onTransportError(error);
   }
 
-  protected run(effects: readonly TransactionEffect[], occasion: Occasion<M>): void {
+  protected run(effects: readonly TransactionEffect[], input: StepInput<M>): void {
     this.#depth += 1;
-    for (const effect of effects) this.#execute(effect, occasion);
+    for (const effect of effects) this.#execute(effect, input);
     this.#depth -= 1;
     if (this.#depth > 0) return;
     const failed = this.#sendError;
@@ -110,23 +110,23 @@ export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget,
     if (stored !== undefined) this.sendBytes(loadMessage(stored));
   }
 
-  /** Until the first of these timers fires; 0 when none runs. */
+  /** Returns the remaining time of the first of these timers that is running, or 0 if none is. */
   protected remainingMs(...names: readonly TimerName[]): number {
     const wanted: readonly string[] = names;
     const timer = this.#timers.find(({ name }) => wanted.includes(name));
     return timer?.remainingMs() ?? 0;
   }
 
-  #execute(effect: TransactionEffect, occasion: Occasion<M>): void {
+  #execute(effect: TransactionEffect, input: StepInput<M>): void {
     switch (effect.kind) {
       case 'send':
         this.core.guard(this.self, () => {
-          this.send(effect.what, occasion);
+          this.send(effect.what, input);
         });
         return;
       case 'deliver':
         this.core.guard(this.self, () => {
-          this.deliver(effect.what, occasion);
+          this.deliver(effect.what, input);
         });
         return;
       case 'startTimer':
@@ -139,7 +139,7 @@ export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget,
         this.#end();
         return;
       case 'refuse':
-        // Whoever answered has been told by the return value.
+        // The return value of `respond` has already reported this.
         return;
     }
   }
@@ -150,7 +150,7 @@ export abstract class BaseTransaction<M, F extends Flow> implements TimerTarget,
     this.#timers = [...this.#timers, this.core.wheel.schedule(delayMs, this, name)];
   }
 
-  /** Drops, besides, what has fired. */
+  /** Also removes timers that have fired. */
   #stopTimers(isStopped: (timer: WheelTimer) => boolean): void {
     if (this.#timers.length === 0) return;
     for (const timer of this.#timers) if (isStopped(timer)) timer.cancel();

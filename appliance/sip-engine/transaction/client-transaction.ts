@@ -1,5 +1,5 @@
-/** A request that we sent: runs one of the two client machines. Made by TransactionLayer. */
-import { BaseTransaction, type Occasion, type TransactionCore } from './base-transaction.js';
+/** A client transaction, which runs one of the two client state machines. Created by `TransactionLayer`. */
+import { BaseTransaction, type StepInput, type TransactionCore } from './base-transaction.js';
 import { nextInviteClientState, type InviteClientState } from './invite-client-state.js';
 import { nextNonInviteClientState, type NonInviteClientState } from './non-invite-client-state.js';
 import { loadMessage, storeMessage, type StoredMessage } from './stored-message.js';
@@ -21,16 +21,17 @@ export interface ClientTransactionOptions<F> {
   readonly flow: F;
   readonly request: StoredMessage;
   readonly first: Step<ClientState>;
-  /** Of the last response that was seen; 0 when there was none. */
+  /** Status of the last response, or 0 if there was none. */
   readonly lastStatus?: number;
-  /** The user hears nothing of it. */
+  /** Hides the transaction from the transaction user. */
   readonly isSilent?: boolean;
 }
 
 /**
- * - sent: the CANCEL is on its way, or was before
+ * Result of cancelling an INVITE.
+ * - sent: the CANCEL has been sent, now or earlier
  * - remembered: it will be sent after the first provisional response
- * - tooLate: there is a final response, or it has ended; end the dialog with BYE instead, if there is one
+ * - tooLate: the INVITE has a final response or has ended; end any dialog with a BYE instead
  */
 export type CancelResult = 'sent' | 'remembered' | 'tooLate';
 
@@ -67,19 +68,20 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     return this.#state;
   }
 
-  /** Of the last response, 0 when none has come. */
+  /** Status of the last response, or 0 if there was none. */
   get lastStatus(): number {
     return this.#lastStatus;
   }
 
-  /** As it was sent; undefined once it is refused or answered and not needed any more. */
+  /** Returns the request as sent, or undefined once it is no longer needed after the final response. */
   requestBytes(): Buffer | undefined {
     return this.#request === undefined ? undefined : loadMessage(this.#request);
   }
 
   /**
-   * @param bytes the CANCEL, with headers of the user such as Reason; made from the INVITE when absent
-   * @throws TypeError for anything but an INVITE (RFC 3261 section 9.1)
+   * Cancels the INVITE.
+   * @param bytes The CANCEL, with user headers such as Reason. If absent, it is built from the INVITE.
+   * @throws TypeError if the request is not an INVITE (RFC 3261 section 9.1).
    */
   cancel(bytes?: Buffer): CancelResult {
     if (this.#state.machine !== 'inviteClient') throw new TypeError(`${this.method} cannot be cancelled`);
@@ -90,14 +92,14 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     return this.#state.name === 'Proceeding' ? 'sent' : 'tooLate';
   }
 
-  /** For the layer: does the first step, when it can be found. */
+  /** Runs the first step. The layer calls it after registering the transaction. */
   begin(): void {
     const effects = this.#first;
     this.#first = [];
     this.run(effects, {});
   }
 
-  /** For the layer. */
+  /** Called by the layer with a matching response. */
   receive(response: M): void {
     const status = this.core.messages.statusOf(response);
     this.#lastStatus = status;
@@ -108,7 +110,10 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     this.#handle({ kind: 'timer', timer: timer as TimerName }, {});
   }
 
-  /** What another node needs to go on with it; undefined for what need not survive. */
+  /**
+   * Returns the record that another node needs to resume the transaction, or undefined if it need not survive a
+   * takeover.
+   */
   toRecord(): PendingInviteClientRecord | undefined {
     const state = this.#state;
     const isPending = state.name === 'Calling' || state.name === 'Proceeding';
@@ -131,13 +136,13 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     this.#handle({ kind: 'transportError' }, { error });
   }
 
-  protected override send(what: string, { message }: Occasion<M>): void {
+  protected override send(what: string, { message }: StepInput<M>): void {
     if (what === 'request') this.sendStored(this.#request);
     else if (what === 'cancel') this.#sendCancel();
     else if (what === 'ack') this.#sendAck(message);
   }
 
-  protected override deliver(what: string, { message, error }: Occasion<M>): void {
+  protected override deliver(what: string, { message, error }: StepInput<M>): void {
     const { user } = this.core;
     if (this.#isSilent) return;
     if (what === 'timeout') user.onTimeout(this);
@@ -147,7 +152,7 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     else if (what === 'stray') user.onStrayResponse(message, this.flow);
   }
 
-  #handle(event: ClientEvent, occasion: Occasion<M>): void {
+  #handle(event: ClientEvent, occasion: StepInput<M>): void {
     if (this.isEnded) return;
     const step = nextClientState(this.#state, event, this.core.settings);
     this.#state = step.state;
@@ -165,7 +170,7 @@ export class ClientTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     this.core.sendCancel(this.key, cancel, this.flow);
   }
 
-  /** Made from the first refusal; the same one again for each that follows. */
+  /** Builds the ACK from the first error response and resends the same ACK for each retransmission. */
   #sendAck(response: M | undefined): void {
     const { messages } = this.core;
     if (this.#ack === undefined && this.#request !== undefined && response !== undefined) {

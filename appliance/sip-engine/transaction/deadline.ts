@@ -1,4 +1,4 @@
-/** Something to be done once on the timer wheel, for those that have no timers with names. */
+/** A one-shot callback for the timer wheel, for code that needs no named timers. */
 import type { TimerTarget } from './timer-wheel.js';
 
 export class Deadline implements TimerTarget {

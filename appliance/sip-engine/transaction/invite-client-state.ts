@@ -1,8 +1,8 @@
 /**
- * An INVITE that we sent (RFC 3261 section 17.1.1, as corrected by RFC 6026 section 7.2), with its CANCEL (section
- * 9.1) and, for a proxy, timer C (section 16.8).
+ * INVITE client transaction (RFC 3261 section 17.1.1, as corrected by RFC 6026 section 7.2), including its CANCEL
+ * (section 9.1) and, for a proxy, timer C (section 16.8). "User" means the transaction user.
  *
- *        INVITE sent                   1xx                       ┌── 1xx to the user (101-199: timer C anew)
+ *        INVITE sent                   1xx                       ┌── 1xx to the user (101-199: restart C)
  *      ┌───────────── Calling ──────────────────► Proceeding ◄───┘   C: CANCEL sent, Cancelled set
  *      │ A: resent      │ │ │                      │ │ │
  *      └────────────────┘ │ └──── 2xx to user ─────┼─┼─┴────────► Accepted ◄──┐ 2xx to the user, every one
@@ -18,16 +18,16 @@
  *                                                    ▲
  *      Calling: B or C (timeout), transport error ───┘
  *
- * - Calling: nothing has come back. A resends over UDP at 0.5, 1.5, 3.5, 7.5, 15.5, 31.5 s, B ends it after 32 s. A
- *   CANCEL must not be sent yet: it could overtake the INVITE. It is remembered.
- * - Proceeding: the other side knows of it; it may ring for ever, except for a proxy (C). Once a CANCEL is out, 32 s
+ * - Calling: no response yet. Over UDP, timer A retransmits at 0.5, 1.5, 3.5, 7.5, 15.5 and 31.5 s; timer B ends the
+ *   transaction after 32 s. A CANCEL is deferred, because it could overtake the INVITE.
+ * - Proceeding: the peer has the INVITE. It may ring indefinitely, except for a proxy (timer C). After a CANCEL, 32 s
  *   remain.
- * - Completed: refused. Over UDP the refusal may come again for 32 s (D) and is acknowledged each time; over TCP it
- *   cannot, and this state is passed over. A late 2xx (a proxy has to pass it on, section 16.7) goes to the user as a
- *   stray: somebody has picked up, and only the user can end that.
- * - Accepted: somebody answered. Each 2xx goes to the user, who owns the ACK; other branches of a fork may still
- *   answer. M ends it after 32 s, over every transport.
- * - Terminated: gone.
+ * - Completed: rejected. Over UDP the response may be retransmitted for 32 s (timer D) and is acknowledged each time;
+ *   over TCP this state is skipped. A late 2xx, which a proxy must forward (section 16.7), is delivered as a stray
+ *   response, because only the user can end the answered call.
+ * - Accepted: answered. Every 2xx is delivered to the user, which sends the ACK; other branches of a fork may still
+ *   answer. Timer M ends the transaction after 32 s on any transport.
+ * - Terminated: the transaction has ended.
  */
 import {
   DELIVER_RESPONSE,
@@ -52,14 +52,14 @@ import {
 
 export type InviteClientStateName = 'Calling' | 'Proceeding' | 'Completed' | 'Accepted' | 'Terminated';
 
-/** Whether the user wants it cancelled: `wanted` waits for a provisional response. */
+/** Progress of cancellation. `wanted` waits for a provisional response. */
 export type CancelProgress = 'none' | 'wanted' | 'sent';
 
 export interface InviteClientState {
   readonly machine: 'inviteClient';
   readonly name: InviteClientStateName;
   readonly isReliable: boolean;
-  /** A proxy's: it has a timer C. */
+  /** A proxied INVITE has a timer C. */
   readonly isProxied: boolean;
   /** Interval of timer A. */
   readonly resendMs: number;
@@ -90,9 +90,10 @@ export function startInviteClient(
 }
 
 /**
- * Goes on where the node that sent the INVITE stopped. Nothing is sent at once over UDP, because all transactions of
- * that node are resumed in one moment; the connection of a reliable transport died with it, and the request perhaps.
- * @param lastStatus of the last response that was seen, 0 when there was none
+ * Resumes an INVITE that another node sent. Over UDP nothing is retransmitted immediately, because all of that node's
+ * transactions resume at once. Over a reliable transport the request is resent, since it may have been lost with the
+ * connection.
+ * @param lastStatus Status of the last response, or 0 if there was none.
  */
 export function resumeInviteClient(
   options: InviteClientOptions & { readonly lastStatus: number; readonly cancel: CancelProgress },
@@ -109,7 +110,7 @@ export function resumeInviteClient(
     );
   }
   const proceeding: InviteClientState = { ...fresh, name: 'Proceeding' };
-  // The CANCEL may have died with that node; a second one does no harm.
+  // The CANCEL may have been lost with that node, and a duplicate is harmless.
   if (cancel !== 'none') return sendCancel(proceeding, settings);
   return stay(proceeding, ...(isProxied ? [start('C', settings.timerCMs)] : []));
 }
@@ -122,7 +123,7 @@ function callingTimers(state: InviteClientState, settings: TransactionSettings):
   ];
 }
 
-/** The timers that may run in a state, but for those of states that end with them. */
+/** Returns the timers that may be running in Calling or Proceeding. */
 function runningTimers(state: InviteClientState): TimerName[] {
   const isRinging = state.name === 'Calling' || state.cancel !== 'sent';
   return [
@@ -132,7 +133,7 @@ function runningTimers(state: InviteClientState): TimerName[] {
   ];
 }
 
-/** @param after what else is to be done, when the CANCEL is out */
+/** @param after Further effects to run after the CANCEL is sent. */
 function sendCancel(
   state: InviteClientState,
   settings: TransactionSettings,
@@ -154,7 +155,7 @@ function onProvisional(
 ): InviteClientStep {
   if (state.cancel === 'wanted') return sendCancel(state, settings, DELIVER_RESPONSE);
   const stopped = state.name === 'Calling' ? stop('A', 'B') : [];
-  // A 100 says that the next hop has it, not that anything is ringing (section 16.7, step 2).
+  // A 100 only means that the next hop has the request, so it does not restart timer C (section 16.7, step 2).
   const isRinging = state.isProxied && state.cancel === 'none' && status > 100;
   const restarted = isRinging ? [start('C', settings.timerCMs)] : [];
   return stay({ ...state, name: 'Proceeding' }, ...stopped, ...restarted, DELIVER_RESPONSE);
@@ -222,7 +223,7 @@ function whenProceeding(
       if (event.timer === 'Cancelled') return fail(state, DELIVER_TIMEOUT);
       return event.timer === 'C' && mayCancel ? sendCancel(state, settings) : stay(state);
     case 'transportError':
-      // Nothing is being sent, and the answer may come over another connection (section 18.2.2).
+      // Nothing is being sent, and the response may arrive on another connection (section 18.2.2).
       return stay(state);
   }
 }

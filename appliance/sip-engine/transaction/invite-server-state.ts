@@ -1,5 +1,6 @@
 /**
- * An INVITE that we received (RFC 3261 section 17.2.1, as corrected by RFC 6026 sections 7.1 and 8.8).
+ * INVITE server transaction (RFC 3261 section 17.2.1, as corrected by RFC 6026 sections 7.1 and 8.8). "User" means the
+ * transaction user.
  *
  *      INVITE to user            ┌── 1xx from user: sent; INVITE again: last response sent
  *      ─────────► Proceeding ◄───┘   Trying: 100 sent
@@ -13,19 +14,18 @@
  *      └───────────┘ │                  ▼    INVITE  │
  *                    └───────────► Terminated ◄──────┘
  *
- * - Proceeding: the user works on it. Unless something was answered within 200 ms a 100 goes out by itself, so that
- *   the caller does not go on resending (a user that answers at once is faster, and a user that sends every 100
- *   itself can switch this off).
- * - Completed: refused. Over UDP G resends at 0.5, 1.5, 3.5 s and then every 4 s (T2) until the ACK comes; H gives
- *   up after 32 s over every transport, and the user is told.
- * - Confirmed: the ACK is there; over UDP more of them may come for T4 (I). Over TCP this state is passed over.
- * - Accepted: picked up. Resending the 2xx and waiting for its ACK belong to the dialog, since only its far end can
- *   tell (RFC 3261 section 13.3.1.4); this state is there so that an INVITE that comes again does not ring again. L
- *   ends it after 32 s.
- * - Terminated: gone.
+ * - Proceeding: the user is processing the INVITE. If it has not responded within 200 ms, a 100 is sent automatically
+ *   to stop the caller's retransmissions. A user that sends its own 100 can disable this.
+ * - Completed: rejected. Over UDP, timer G retransmits at 0.5, 1.5 and 3.5 s and then every 4 s (T2) until the ACK
+ *   arrives. Timer H gives up after 32 s on any transport and notifies the user.
+ * - Confirmed: the ACK has arrived. Over UDP, further ACKs are absorbed for T4 (timer I); over TCP this state is
+ *   skipped.
+ * - Accepted: answered. The dialog retransmits the 2xx and waits for the ACK, because both are end-to-end (RFC 3261
+ *   section 13.3.1.4). This state keeps a retransmitted INVITE from ringing again. Timer L ends it after 32 s.
+ * - Terminated: the transaction has ended.
  *
- * An error of the transport changes no state, the user is told (RFC 6026 section 8.8): the caller may reach us on
- * another way, and an address that is not ours at the moment may be so again in 30 ms.
+ * A transport error is reported to the user but does not change the state (RFC 6026 section 8.8): the caller may reach
+ * us on another flow, and an address that has moved away may return within 30 ms.
  */
 import {
   DELIVER_ACK,
@@ -52,7 +52,7 @@ export interface InviteServerState {
   readonly machine: 'inviteServer';
   readonly name: InviteServerStateName;
   readonly isReliable: boolean;
-  /** There is a last response to send again. */
+  /** A response has been sent and can be retransmitted. */
   readonly hasResponse: boolean;
   /** Interval of timer G. */
   readonly resendMs: number;
@@ -69,7 +69,7 @@ export function startInviteServer(
   return stay(step.state, ...step.effects, DELIVER_REQUEST);
 }
 
-/** Goes on with an INVITE that another node received and did not finally answer. */
+/** Resumes an INVITE that another node received and had not finally answered. */
 export function resumeInviteServer(
   options: { readonly isReliable: boolean; readonly hasResponse: boolean },
   settings: TransactionSettings,
@@ -88,9 +88,9 @@ export function resumeInviteServer(
 }
 
 /**
- * Goes on with an INVITE that another node answered finally. Nothing is sent at once, because all transactions of
- * that node are resumed in one moment.
- * @param remainingMs of timer H or L
+ * Resumes an INVITE that another node had finally answered. Nothing is sent immediately, because all of that node's
+ * transactions resume at once.
+ * @param remainingMs Time left on timer H or L.
  */
 export function resumeAnsweredInviteServer(
   options: { readonly isReliable: boolean; readonly status: number; readonly remainingMs: number },
@@ -132,7 +132,7 @@ function whenProceeding(
     case 'request':
       return state.hasResponse ? stay(state, SEND_RESPONSE) : stay(state);
     case 'ack':
-      // Nothing was answered that could be acknowledged.
+      // There is no final response to acknowledge.
       return stay(state);
     case 'respond':
       return onAnswer(state, event.status, settings);
@@ -195,7 +195,7 @@ function whenAccepted(state: InviteServerState, event: ServerEvent): InviteServe
     case 'ack':
       return stay(state, DELIVER_ACK);
     case 'respond':
-      // A proxy passes on every 2xx of a fork, a dialog resends its own (RFC 6026 section 7.1).
+      // A proxy forwards every 2xx of a fork, and a dialog retransmits its own (RFC 6026 section 7.1).
       return statusClass(event.status) === 'success' ? stay(state, SEND_RESPONSE) : refuse(state);
     case 'timer':
       return event.timer === 'L' ? stay({ ...state, name: 'Terminated' }, TERMINATE) : stay(state);

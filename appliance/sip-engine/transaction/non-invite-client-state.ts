@@ -1,5 +1,6 @@
 /**
- * Any request of ours but INVITE and ACK (RFC 3261 section 17.1.2).
+ * Non-INVITE client transaction, for any request except INVITE and ACK (RFC 3261 section 17.1.2). "User" means the
+ * transaction user.
  *
  *        sent                    1xx to user                    ┌── 1xx to user
  *      ┌──────────── Trying ────────────────────► Proceeding ◄──┘
@@ -11,15 +12,15 @@
  *                       │ transport error   ▼         │ transport error
  *                       └────────────► Terminated ◄───┘
  *
- * - Trying: nothing has come back. E resends over UDP at 0.5, 1.5, 3.5 s and from then on every 4 s (T2).
- * - Proceeding: the other side has it and works on it; over UDP it is still resent every T2, because the final answer
- *   is only repeated for a request that is.
- * - Completed: answered. Over UDP the answer may come again for T4 (K) and is dropped; over TCP it cannot, and this
- *   state is passed over.
- * - Terminated: gone. A later answer is of no use to anybody (RFC 4320 section 4.2).
+ * - Trying: no response yet. Over UDP, timer E retransmits at 0.5, 1.5 and 3.5 s and then every 4 s (T2).
+ * - Proceeding: the peer is processing the request. Over UDP it is still retransmitted every T2, because the peer
+ *   resends a lost final response only on a retransmission.
+ * - Completed: answered. Over UDP, retransmitted responses are absorbed for T4 (timer K); over TCP this state is
+ *   skipped.
+ * - Terminated: the transaction has ended. Later responses are useless (RFC 4320 section 4.2).
  *
- * F ends it 32 s after the request, whatever has come back short of a final answer. There is nothing to cancel: such
- * a request is answered at once or never.
+ * Timer F ends the transaction 32 s after the request unless a final response has arrived. These requests cannot be
+ * cancelled, since they are answered promptly or not at all.
  */
 import {
   DELIVER_RESPONSE,

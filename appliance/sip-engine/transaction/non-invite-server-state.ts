@@ -1,6 +1,6 @@
 /**
- * Any request but INVITE and ACK that we received (RFC 3261 section 17.2.2, as corrected by RFC 4320 and by RFC 6026
- * section 8.8).
+ * Non-INVITE server transaction, for any request except INVITE and ACK (RFC 3261 section 17.2.2, as corrected by
+ * RFC 4320 and RFC 6026 section 8.8). "User" means the transaction user.
  *
  *      request to user    Trying: 100 sent; over TCP also 100 from user
  *      ─────────► Trying ─────────────────────────────► Proceeding ◄──┐ request again: 100 sent
@@ -14,16 +14,17 @@
  *                    GiveUp (timeout) ▲                       │
  *                                     └───────────────────────┘
  *
- * - Trying: the user works on it and nothing was answered. Silence is right: whoever asked resends over UDP, and an
- *   early 100 would only slow that down. At 3.5 s, when the client resends every T2 anyway, a 100 goes out by itself
- *   (RFC 4320 section 4.1).
- * - Proceeding: the 100 is out.
- * - Completed: answered; over UDP the answer is sent again for each request that comes again, until J ends it after
- *   32 s. Over TCP this state is passed over.
- * - Terminated: gone. Over TCP the error of the answer itself arrives here, and the user is told.
+ * - Trying: the user is processing the request and no response has been sent. An early 100 would only slow the client's
+ *   UDP retransmissions, so it is sent automatically at 3.5 s, when their interval has reached T2 (RFC 4320 section
+ *   4.1).
+ * - Proceeding: the 100 has been sent.
+ * - Completed: answered. Over UDP the response is resent for each retransmitted request until timer J expires after 32
+ *   s; over TCP this state is skipped.
+ * - Terminated: the transaction has ended. Over TCP, a failure to send the response arrives in this state and is
+ *   reported to the user.
  *
- * GiveUp ends what the user never answers: 32 s after the request its client has given up, so every answer is late
- * and a 408 can do nothing but harm (RFC 4320 section 4.2). Without it a forgetful user would fill the memory.
+ * GiveUp ends a transaction that the user never answers, which would otherwise leak memory. After 32 s the client has
+ * timed out, so any response is too late and a 408 would only do harm (RFC 4320 section 4.2).
  */
 import {
   DELIVER_REQUEST,

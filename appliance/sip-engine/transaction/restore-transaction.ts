@@ -1,4 +1,4 @@
-/** How a transaction of another node begins here: the options of its object, made from its record. Pure. */
+/** Builds the constructor options for resuming another node's transaction from its record. Pure. */
 import type { ClientTransactionOptions } from './client-transaction.js';
 import { resumeInviteClient } from './invite-client-state.js';
 import { resumeAnsweredInviteServer, resumeInviteServer } from './invite-server-state.js';
@@ -33,7 +33,7 @@ export function restoredPendingOptions<F extends Flow>(
   return { key, method: 'INVITE', flow, request, response, lastStatus, hasOldKey, first };
 }
 
-/** @returns undefined when nobody waits for the ACK any more */
+/** @returns undefined if the time for the ACK has expired. */
 export function restoredAnsweredOptions<F extends Flow>(
   record: RecentInviteFinalRecord,
   flow: F,
@@ -44,7 +44,7 @@ export function restoredAnsweredOptions<F extends Flow>(
   const { isReliable } = flow;
   const leftMs = record.expiresWallMs - wallMs;
   if (leftMs <= 0) return undefined;
-  // Never longer than on the node it began on, however far the two wall clocks are apart.
+  // Cap at the timer's full duration, in case the two nodes' wall clocks differ.
   const remainingMs = Math.min(leftMs, transactionEndMs(settings));
   const first = resumeAnsweredInviteServer({ isReliable, status: lastStatus, remainingMs }, settings);
   return { key, method: 'INVITE', flow, response, lastStatus, hasOldKey, answeredTag, first };

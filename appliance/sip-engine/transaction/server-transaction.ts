@@ -1,5 +1,5 @@
-/** A request that we received: runs one of the two server machines. Made by TransactionLayer. */
-import { BaseTransaction, type Occasion, type TransactionCore } from './base-transaction.js';
+/** A server transaction, which runs one of the two server state machines. Created by `TransactionLayer`. */
+import { BaseTransaction, type StepInput, type TransactionCore } from './base-transaction.js';
 import { nextInviteServerState, type InviteServerState } from './invite-server-state.js';
 import { nextNonInviteServerState, type NonInviteServerState } from './non-invite-server-state.js';
 import { loadMessage, storeMessage, type StoredMessage } from './stored-message.js';
@@ -24,9 +24,9 @@ export interface ServerTransactionOptions<F> {
   readonly request?: StoredMessage | undefined;
   readonly response?: StoredMessage | undefined;
   readonly lastStatus?: number;
-  /** When the layer finds it under this merge key, too. */
+  /** Set if the layer also indexes the transaction under this merge key. */
   readonly mergeKey?: string | undefined;
-  /** A request of RFC 2543, whose ACK has to show the To tag of the response. */
+  /** An RFC 2543 request, whose ACK must carry the response's To tag. */
   readonly hasOldKey?: boolean;
   readonly answeredTag?: string | undefined;
 }
@@ -73,25 +73,25 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     return this.#state;
   }
 
-  /** Of the last response that was sent, 0 when none was. */
+  /** Status of the last response sent, or 0 if there was none. */
   get lastStatus(): number {
     return this.#lastStatus;
   }
 
-  /** As it was received; undefined once it is finally answered. */
+  /** Returns the request as received, or undefined after the final response. */
   requestBytes(): Buffer | undefined {
     return this.#request === undefined ? undefined : loadMessage(this.#request);
   }
 
-  /** Of the last response. */
+  /** Returns the last response. */
   responseBytes(): Buffer | undefined {
     return this.#response === undefined ? undefined : loadMessage(this.#response);
   }
 
   /**
-   * Sends a response and keeps its bytes for as long as the request may come again.
-   * @param status of that response
-   * @returns sent, or why neither was done
+   * Sends a response and keeps it for as long as the request may be retransmitted.
+   * @param status The response's status code.
+   * @returns `sent`, or the reason why it was neither sent nor kept.
    */
   respond(status: number, bytes: Buffer): 'sent' | RefusedWhy {
     const { messages, settings } = this.core;
@@ -104,24 +104,24 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     return 'sent';
   }
 
-  /** For the layer: does the first step, when it can be found. */
+  /** Runs the first step. The layer calls it after registering the transaction. */
   begin(request?: M): void {
     const effects = this.#first;
     this.#first = [];
     this.run(effects, request === undefined ? {} : { message: request });
   }
 
-  /** For the layer: the request came again. */
+  /** Called by the layer for a retransmitted request. */
   receiveAgain(): void {
     this.#handle({ kind: 'request' }, {});
   }
 
-  /** For the layer: whether an ACK with this To tag can mean this INVITE (RFC 3261 section 17.2.3). */
+  /** Checks whether an ACK with this To tag can match this INVITE (RFC 3261 section 17.2.3). */
   isAcknowledgedBy(toTag: string | undefined): boolean {
     return !this.hasOldKey || this.#answeredTag === toTag;
   }
 
-  /** For the layer. */
+  /** Called by the layer with a matching ACK. */
   receiveAck(ack: M): void {
     this.#handle({ kind: 'ack' }, { message: ack });
   }
@@ -130,7 +130,10 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     this.#handle({ kind: 'timer', timer: timer as TimerName }, {});
   }
 
-  /** What another node needs to go on with it; undefined for what need not survive. */
+  /**
+   * Returns the record that another node needs to resume the transaction, or undefined if it need not survive a
+   * takeover.
+   */
   toRecord(): PendingInviteServerRecord | RecentInviteFinalRecord | undefined {
     if (this.#state.machine !== 'inviteServer') return undefined;
     if (this.#state.name === 'Proceeding') return this.#toPendingRecord();
@@ -176,7 +179,7 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     this.sendStored(this.#response);
   }
 
-  protected override deliver(what: string, { message, error }: Occasion<M>): void {
+  protected override deliver(what: string, { message, error }: StepInput<M>): void {
     const { user } = this.core;
     if (what === 'timeout') user.onTimeout(this);
     else if (what === 'transport-error') user.onTransportError(this, error);
@@ -195,18 +198,18 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     user.onCancel(this, request, invite?.side === 'server' ? invite : undefined);
   }
 
-  /** After the end only the error of the last response still counts. */
-  #handle(event: ServerEvent, occasion: Occasion<M>): void {
+  /** After termination, only a send error for the last response is still handled. */
+  #handle(event: ServerEvent, occasion: StepInput<M>): void {
     if (this.isEnded && event.kind !== 'transportError') return;
     this.#take(nextServerState(this.#state, event, this.core.settings), occasion);
   }
 
-  #take(step: Step<ServerState>, occasion: Occasion<M>): void {
+  #take(step: Step<ServerState>, occasion: StepInput<M>): void {
     this.#state = step.state;
     this.run(step.effects, occasion);
   }
 
-  /** After a final response the request has no further use. */
+  /** Stores the response. The request is dropped once the response is final. */
   #keep(response: StoredMessage, status: number): void {
     this.#response = response;
     this.#lastStatus = status;

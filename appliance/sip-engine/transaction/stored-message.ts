@@ -1,7 +1,7 @@
 /**
- * A message that is kept to be sent again, as text of one character per byte (latin1). Measured with 650 bytes: a
- * string takes 16 bytes more than the message, a Buffer of its own some 250 more; a slice of what the socket read
- * would pin up to 64 kB. It is also what JSON can hold.
+ * A message stored for retransmission, as a latin1 string with one character per byte. Measured with 650 bytes: a
+ * string has 16 bytes of overhead and a separate Buffer about 250, while a slice of the socket's buffer would retain up
+ * to 64 kB. A string can also be stored in JSON.
  */
 
 export type StoredMessage = string;

@@ -1,48 +1,46 @@
 /**
- * All timers of the SIP engine on one timer of the clock. A call sets about twenty timers and nearly all are stopped
- * before they fire, so setting and stopping must cost next to nothing, and a test must be able to say to the tick
- * when each fires.
+ * Multiplexes all SIP engine timers onto one clock timer. A call starts about twenty timers and cancels nearly all of
+ * them, so both operations must be cheap, and tests must be able to predict the exact tick at which each fires.
  *
- * A hashed wheel: 4096 slots of one tick (10 ms) make one turn of 41 s, longer than any timer of RFC 3261 except C.
- * A timer hangs in the slot of its tick modulo 4096; one that is due in a later turn (timer C, a session timer) is
- * passed over. Each slot knows a lower bound of what is due in it, so that the clock is asked for the next tick at
- * which something is due and for no other; only after that something was cancelled does the wheel wake for nothing,
- * once.
+ * This is a hashed wheel: 4096 slots of one tick (10 ms) make a 41 s revolution, longer than any RFC 3261 timer except
+ * C. A timer is stored in the slot of its tick modulo 4096 and is skipped until the revolution in which it is due
+ * (timer C, session timers). Each slot tracks a lower bound of its due ticks, so the clock timer is set only for a tick
+ * at which something is due. A cancellation can cause one spurious wake-up.
  *
- * Promises: a timer never fires early, and at most one tick late as long as the process runs, a long one ten (LONG_MS);
- * what is due fires in order of ticks, within one tick in the order it was set; a clock that jumped ahead (a frozen
- * process) fires all that became due meanwhile, in that same order.
+ * Guarantees: a timer never fires early. While the process runs, it fires at most one tick late, or ten for a long
+ * timer (`LONG_MS`). Timers fire in tick order, and in scheduling order within a tick. After a clock jump (a stalled
+ * process), all overdue timers fire in that same order.
  *
- * An action that throws stops no other timer: all that are due are fired first, then the wheel is set for the next
- * tick, and only then is the error thrown on (several together as an AggregateError). On the real clock that ends
- * the process, as any programmer's error does; whoever runs code of others in a timer has to catch what it throws.
+ * A callback that throws does not affect other timers: all due timers fire, the wheel is rearmed, and only then is the
+ * error rethrown (several as an `AggregateError`). On the real clock this ends the process like any programming error,
+ * so callbacks that run external code must catch its exceptions.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 
 export const TICK_MS = 10;
 /**
- * Timers of this length are the ends of transactions and the like, which nobody waits for (RFC 3261 17.1.1.2: at least 32 s).
- * They fire together: a wake-up for each, and what it writes into live state, costs more than the end itself.
+ * Timers of at least this length, such as transaction clean-up, are not time-critical (RFC 3261 17.1.1.2: at least 32
+ * s). They are batched, because a separate wake-up and live-state write for each would cost more than the work itself.
  */
 const LONG_MS = 5000;
 const TICKS_TOGETHER = 10;
-/** A power of two, so that a slot is found by a mask. */
+/** A power of two, so that a bit mask selects the slot. */
 const SLOTS = 4096;
-/** Ticks: keeps the rounding of fractions of milliseconds from costing a whole tick, or from firing at nothing. */
+/** Tolerance in ticks, so that floating-point error neither adds a whole tick nor causes an empty wake-up. */
 const ROUNDING = 1e-6;
 
-/** Who is told. One object may have many timers and tells them apart by their names, without a closure for each. */
+/** Receives timer callbacks. One object can distinguish many timers by name, without a closure for each. */
 export interface TimerTarget {
   onTimer(name: string): void;
 }
 
-/** One timer: a link of its slot's list, which is why cancelling costs nothing. */
+/** One timer. It is a node of its slot's linked list, so cancelling takes constant time. */
 export class WheelTimer implements Timer {
   readonly name: string;
   readonly target: TimerTarget;
   readonly dueTick: number;
   readonly #wheel: TimerWheel;
-  /** Of the list, which alone changes them. */
+  /** List links. Only `TimerList` modifies them. */
   list: TimerList | undefined;
   previous: WheelTimer | undefined;
   next: WheelTimer | undefined;
@@ -58,12 +56,12 @@ export class WheelTimer implements Timer {
     return this.list !== undefined;
   }
 
-  /** Milliseconds until it fires, at least 0; undefined when it has fired or was cancelled. */
+  /** Returns the milliseconds until it fires (at least 0), or undefined if it has fired or been cancelled. */
   remainingMs(): number | undefined {
     return this.isPending ? this.#wheel.msUntilTick(this.dueTick) : undefined;
   }
 
-  /** Idempotent; a timer that has fired is cancelled without effect. */
+  /** Idempotent. Has no effect on a timer that has fired. */
   cancel(): void {
     this.#wheel.cancel(this);
   }
@@ -73,7 +71,7 @@ export class WheelTimer implements Timer {
 class TimerList {
   #first: WheelTimer | undefined;
   #last: WheelTimer | undefined;
-  /** No timer of the list is due before this tick; Infinity when there is none. */
+  /** No timer in the list is due before this tick. Infinity if the list is empty. */
   earliestTick = Infinity;
 
   get first(): WheelTimer | undefined {
@@ -99,7 +97,7 @@ class TimerList {
     if (this.#first === undefined) this.earliestTick = Infinity;
   }
 
-  /** Moves what is due to the end of `due`, in order. */
+  /** Appends the due timers to `due`, in order. */
   moveDue(tick: number, due: TimerList): void {
     let earliestTick = Infinity;
     for (let timer = this.#first; timer !== undefined;) {
@@ -120,7 +118,7 @@ export class TimerWheel {
   readonly #clock: Clock;
   readonly #originMs: number;
   readonly #slots: (TimerList | undefined)[] = Array.from({ length: SLOTS }, () => undefined);
-  /** Every tick up to this one has been fired. */
+  /** All ticks up to this one have been processed. */
   #doneTick = 0;
   #size = 0;
   #alarm: { readonly tick: number; readonly timer: Timer } | undefined;
@@ -131,15 +129,15 @@ export class TimerWheel {
     this.#originMs = clock.monotonicMs();
   }
 
-  /** How many timers are pending. */
+  /** Number of pending timers. */
   get size(): number {
     return this.#size;
   }
 
   /**
-   * Calls `target.onTimer(name)` once, `delayMs` from now rounded up to the next tick, or to the next of those at which
-   * long ones fire; a delay of 0 or less is at most one tick.
-   * @throws RangeError when the delay is not a finite number
+   * Calls `target.onTimer(name)` once after `delayMs`, rounded up to the next tick or, for long timers, the next batch.
+   * A delay of 0 or less fires within one tick.
+   * @throws RangeError if the delay is not a finite number.
    */
   schedule(delayMs: number, target: TimerTarget, name = ''): WheelTimer {
     if (!Number.isFinite(delayMs)) throw new RangeError(`no delay for a timer: ${String(delayMs)}`);
@@ -154,7 +152,7 @@ export class TimerWheel {
     return timer;
   }
 
-  /** Like `timer.cancel()`. */
+  /** Equivalent to `timer.cancel()`. */
   cancel(timer: WheelTimer): void {
     if (timer.list === undefined) return;
     timer.list.remove(timer);
@@ -171,7 +169,7 @@ export class TimerWheel {
     return (this.#clock.monotonicMs() - this.#originMs) / TICK_MS;
   }
 
-  /** The last tick that has begun. */
+  /** Returns the last tick that has started. */
   #currentTick(): number {
     return Math.floor(this.#nowInTicks() + ROUNDING);
   }
@@ -180,14 +178,14 @@ export class TimerWheel {
     return (this.#slots[tick & (SLOTS - 1)] ??= new TimerList());
   }
 
-  /** Nothing is due before the alarm: after a quiet hour nobody has to search that hour for it. */
+  /** Skips the ticks before the alarm, in which nothing is due, so that an idle hour does not have to be scanned. */
   #passEmptyTicks(): void {
     if (this.#isFiring) return;
     const emptyUntil = Math.min(this.#currentTick(), (this.#alarm?.tick ?? Infinity) - 1);
     this.#doneTick = Math.max(this.#doneTick, emptyUntil);
   }
 
-  /** Infinity when nothing is pending. Never later than the next due tick. */
+  /** Returns a lower bound of the next due tick, or Infinity if no timer is pending. */
   #findNextTick(): number {
     if (this.#size === 0) return Infinity;
     let earliestTick = Infinity;
@@ -199,7 +197,7 @@ export class TimerWheel {
     return earliestTick;
   }
 
-  /** Also while firing, when `#fireDue` sets it at its end. */
+  /** Does nothing while firing, because `#fireDue` sets the alarm when it finishes. */
   #setAlarm(tick: number): void {
     if (this.#isFiring || this.#alarm?.tick === tick) return;
     this.#alarm?.timer.cancel();
@@ -232,7 +230,7 @@ export class TimerWheel {
   #fireTick(tick: number, errors: unknown[]): void {
     const due = new TimerList();
     this.#slotOf(tick).moveDue(tick, due);
-    // Timers that an action cancels leave this list, too.
+    // Timers cancelled by a callback are removed from this list too.
     for (let timer = due.first; timer !== undefined; timer = due.first) {
       this.cancel(timer);
       try {
@@ -244,7 +242,7 @@ export class TimerWheel {
   }
 }
 
-/** @throws the one error itself, several as an AggregateError */
+/** @throws A single error as it is, or several as an `AggregateError`. */
 function throwTogether(errors: readonly unknown[]): never {
   const [first] = errors;
   if (errors.length === 1 && first instanceof Error) throw first;

@@ -1,15 +1,14 @@
 /**
- * The transaction layer (RFC 3261 section 17): finds the transaction a message belongs to, makes new ones for new
- * requests, and forgets them when they have ended. What happens within one is decided by the four *-state.ts
- * machines and done by base-transaction.ts.
+ * The transaction layer (RFC 3261 section 17): matches messages to transactions, creates transactions for new requests,
+ * and removes them when they end. The four *-state.ts machines decide each transaction's behaviour, and
+ * base-transaction.ts executes it.
  *
- * Invariants: a request that came twice reaches the user once; every transaction ends by itself once it is answered;
- * no more than `transactionsMax` exist, whoever sends what. It never sends a request or a response of its own but
- * the 100, the ACK for a refusal and the CANCEL that it was asked for, and never resends a 2xx to INVITE or its ACK:
- * those belong to the dialog.
+ * Invariants: a retransmitted request reaches the transaction user once; every answered transaction terminates on its
+ * own; no input creates more than `transactionsMax`. The layer originates only 100 Trying, the ACK for an error
+ * response, and requested CANCELs. It never retransmits a 2xx to an INVITE or its ACK, which belong to the dialog.
  *
- * Where a record goes and when is not decided here: `exportRecord` tells what is to be kept of one transaction at
- * this moment, and `restore` goes on with it on another node.
+ * The layer does not replicate anything itself: `exportRecord` returns a transaction's current record, and `restore`
+ * resumes it on another node.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { TransactionCore } from './base-transaction.js';
@@ -47,30 +46,33 @@ import { completeSettings, type TransactionSettings } from './transaction-step.j
 
 export interface TransactionLayerOptions<M, F extends Flow> {
   readonly clock: Clock;
-  /** Of the same clock; dialogs may share it. */
+  /** Must use the same clock. Dialogs may share it. */
   readonly wheel: TimerWheel;
   readonly wire: Wire<F>;
   readonly messages: MessageAccess<M>;
   readonly user: TransactionUser<M, F>;
-  /** Told what the user throws, or the making of an ACK, CANCEL or 100; must not throw itself. */
+  /** Receives exceptions from the transaction user and from building an ACK, CANCEL or 100. Must not throw. */
   readonly onUserError: (error: unknown, transaction: Transaction<M, F> | undefined) => void;
   readonly transactionsMax: number;
-  /** Of these, how many are kept for requests inside dialogs and for CANCEL: calls that exist come first. */
+  /** How many transactions are reserved for in-dialog requests and CANCEL, so that existing calls have priority. */
   readonly transactionsReserved?: number;
   readonly settings?: Partial<TransactionSettings>;
 }
 
-/** `full` and `draining`: no transaction was made; answer 503 without one (an ACK never gets this). */
+/**
+ * On `full` and `draining`, no transaction was created and the caller must respond 503 statelessly. An ACK never gets
+ * these results.
+ */
 export type ReceiveRequestResult = 'new' | 'retransmission' | 'ack' | 'strayAck' | 'full' | 'draining';
 
-/** `duplicate`: a request with this branch and method is under way; branches must be unique. */
+/** `duplicate` means that a transaction with this branch and method exists; branches must be unique. */
 export type SendRequestResult<M, F extends Flow> =
   | { readonly kind: 'sent'; readonly transaction: ClientTransaction<M, F> }
   | { readonly kind: 'refused'; readonly why: 'full' | 'duplicate' };
 
 /**
- * `request`: of a pending INVITE, for the user to go on with. Refused: `expired` (nobody waits for its ACK any
- * more), `duplicate` (the transaction exists), `full`.
+ * Result of `restore`. `request` is set for a pending INVITE that the user must continue. The reasons for failure are
+ * `expired` (the time for its ACK has passed), `duplicate` (the transaction exists) and `full`.
  */
 export type RestoreResult<M, F extends Flow> =
   | { readonly kind: 'restored'; readonly transaction: Transaction<M, F>; readonly request?: M }
@@ -78,10 +80,10 @@ export type RestoreResult<M, F extends Flow> =
 
 export interface TransactionCounts {
   readonly transactions: number;
-  /** Such as `inviteServer.Proceeding`; only those that exist. */
+  /** Non-zero counts, keyed like `inviteServer.Proceeding`. */
   readonly byState: Readonly<Record<string, number>>;
   readonly timers: number;
-  /** Since the start. */
+  /** Counters since start-up. */
   readonly refused: number;
   readonly retransmissionsReceived: number;
   readonly strayResponses: number;
@@ -102,7 +104,7 @@ export class TransactionLayer<M, F extends Flow> {
   readonly #reserved: number;
   readonly #clients = new Map<string, ClientTransaction<M, F>>();
   readonly #servers = new Map<string, ServerTransaction<M, F>>();
-  /** The first of each set of merged requests. */
+  /** The first transaction of each set of merged requests. */
   readonly #merged = new Map<string, ServerTransaction<M, F>>();
   readonly #counters = {
     refused: 0,
@@ -114,7 +116,7 @@ export class TransactionLayer<M, F extends Flow> {
   readonly #drained: (() => void)[] = [];
   #isDraining = false;
 
-  /** @throws RangeError for limits or settings that make no sense */
+  /** @throws RangeError if the limits or settings are invalid. */
   constructor(options: TransactionLayerOptions<M, F>) {
     this.#options = options;
     this.#max = options.transactionsMax;
@@ -128,7 +130,7 @@ export class TransactionLayer<M, F extends Flow> {
     return this.#clients.size + this.#servers.size;
   }
 
-  /** @param bytes as received; copied */
+  /** @param bytes The request as received. It is copied. */
   receiveRequest(request: M, bytes: Buffer, flow: F): ReceiveRequestResult {
     const fields = this.#options.messages.keyFields(request);
     if (fields.method === 'ACK') return this.#receiveAck(request, fields, flow);
@@ -159,9 +161,9 @@ export class TransactionLayer<M, F extends Flow> {
   }
 
   /**
-   * Sends a request, which must not be an ACK, and takes care of it until its end.
-   * @param bytes as to be sent, with a branch of createBranchSource; copied
-   * @param options.isProxied an INVITE gets a timer C
+   * Sends a request other than ACK in a new client transaction.
+   * @param bytes The request to send, with a branch from `createBranchSource`. It is copied.
+   * @param options.isProxied Starts timer C for an INVITE.
    */
   sendRequest(
     request: M,
@@ -184,15 +186,15 @@ export class TransactionLayer<M, F extends Flow> {
     return { kind: 'sent', transaction };
   }
 
-  /** The INVITE that a CANCEL means. */
+  /** Finds the INVITE that a CANCEL refers to. */
   findCancelled(cancel: M): ServerTransaction<M, F> | undefined {
     const fields = this.#options.messages.keyFields(cancel);
     return this.#servers.get(cancelledKey(fields)) ?? this.#findOfRenamed(fields);
   }
 
   /**
-   * Another transaction of the same request, which has come by another way before (forked and merged again). The
-   * user answers 482 to the later one (RFC 3261 section 8.2.2.2).
+   * Finds an earlier transaction for the same request that arrived by another path (forked and merged). The user
+   * responds 482 to the later one (RFC 3261 section 8.2.2.2).
    */
   findMerged(request: M): ServerTransaction<M, F> | undefined {
     const fields = this.#options.messages.keyFields(request);
@@ -211,9 +213,9 @@ export class TransactionLayer<M, F extends Flow> {
   }
 
   /**
-   * From now on no request outside a dialog makes a transaction (REGISTER and OPTIONS included); those inside
-   * dialogs do, because their calls still run here.
-   * @returns resolves when no transaction is left for the first time
+   * Stops creating transactions for incoming out-of-dialog requests, including REGISTER and OPTIONS. In-dialog requests
+   * are still accepted, because their calls continue here.
+   * @returns A promise that resolves the first time no transaction is left.
    */
   drain(): Promise<void> {
     this.#isDraining = true;
@@ -223,22 +225,22 @@ export class TransactionLayer<M, F extends Flow> {
     });
   }
 
-  /** Ends everything at once, without a word to the network. */
+  /** Ends all transactions immediately without sending anything. */
   close(): void {
     for (const transaction of [...this.#all()]) transaction.abandon();
   }
 
-  /** @param key of a record */
+  /** @param key The key of a transaction record. */
   has(key: string): boolean {
     return this.#clients.has(key) || this.#servers.has(key);
   }
 
-  /** What the partner needs of this transaction now; undefined when nothing. */
+  /** Returns the record that the partner currently needs for this transaction, if any. */
   exportRecord(transaction: Transaction<M, F>): TransactionRecord | undefined {
     return transaction.isEnded ? undefined : transaction.toRecord();
   }
 
-  /** With the flow of each, which the caller alone can write down. */
+  /** Returns all records with their flows, which only the caller can serialise. */
   exportRecords(): { readonly record: TransactionRecord; readonly flow: F }[] {
     return [...this.#all()].flatMap((transaction) => {
       const record = this.exportRecord(transaction);
@@ -247,9 +249,9 @@ export class TransactionLayer<M, F extends Flow> {
   }
 
   /**
-   * Goes on with a transaction of another node. Over UDP nothing is sent before its next timer, but for the CANCEL of
-   * a cancelled INVITE.
-   * @throws what MessageAccess.parse throws when the record's message is unreadable
+   * Resumes another node's transaction. Over UDP nothing is sent before its next timer, except the CANCEL of a
+   * cancelled INVITE.
+   * @throws The error from `MessageAccess.parse` if the record's message is invalid.
    */
   restore(record: TransactionRecord, flow: F): RestoreResult<M, F> {
     const known = record.kind === 'pendingInviteClient' ? this.#clients : this.#servers;
@@ -321,8 +323,8 @@ export class TransactionLayer<M, F extends Flow> {
   }
 
   /**
-   * The first INVITE of a call, for a CANCEL or ACK whose Via names another sender: a phone behind a NAT may have learned its
-   * outside address since.
+   * Finds the initial INVITE for a CANCEL or ACK whose Via has a different sent-by. A phone behind NAT may have learned
+   * its public address in the meantime.
    */
   #findOfRenamed(fields: KeyFields): ServerTransaction<M, F> | undefined {
     const merge = mergeKey({ ...fields, method: 'INVITE', toTag: undefined });
@@ -346,7 +348,7 @@ export class TransactionLayer<M, F extends Flow> {
     transaction.begin(request);
   }
 
-  /** Only the first of merged requests is found by its merge key. */
+  /** Only the first of a set of merged requests is indexed by its merge key. */
   #freeMergeKey(fields: KeyFields): string | undefined {
     const merge = mergeKey(fields);
     return merge === undefined || this.#merged.has(merge) ? undefined : merge;
@@ -372,7 +374,7 @@ export class TransactionLayer<M, F extends Flow> {
     return transaction;
   }
 
-  /** Beyond the limit, too: there is at most one for each INVITE, and it ends something. */
+  /** Ignores the transaction limit: there is at most one CANCEL per INVITE, and it ends a transaction. */
   #sendCancel(inviteKey: string, cancel: Buffer, flow: F): void {
     const key = clientCancelKey(inviteKey);
     if (this.#clients.has(key)) return;

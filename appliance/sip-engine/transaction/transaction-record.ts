@@ -1,47 +1,47 @@
 /**
- * What the partner needs to go on with our transactions when it takes over a service address, as plain JSON: INVITEs
- * that are neither answered nor ended, and final responses to INVITE that wait for their ACK. Everything else is
- * short and is asked again by whoever asked (REGISTER, OPTIONS, BYE).
+ * JSON records that let the partner resume our transactions when it takes over a service address: pending INVITEs, and
+ * final responses to INVITEs that await their ACK. Other transactions (REGISTER, OPTIONS, BYE) are short, and their
+ * senders retry them.
  *
- * Messages are text of one character per byte (stored-message.ts). They hold numbers and names of patients: records
- * belong on the encrypted link between the nodes and in no log.
+ * Messages are stored with one character per byte (stored-message.ts). They contain patients' numbers and names, so
+ * records must only cross the encrypted link between the nodes and must never be logged.
  */
 import type { CancelProgress } from './invite-client-state.js';
 import type { StoredMessage } from './stored-message.js';
 
-/** An INVITE that we received and did not finally answer. */
+/** An incoming INVITE without a final response. */
 export interface PendingInviteServerRecord {
   readonly kind: 'pendingInviteServer';
   readonly key: string;
-  /** The key is one of RFC 2543. */
+  /** The key uses the RFC 2543 format. */
   readonly hasOldKey: boolean;
   readonly request: StoredMessage;
-  /** The last provisional response, and its status; 0 without. */
+  /** The last provisional response. Without one, `lastStatus` is 0. */
   readonly response?: StoredMessage;
   readonly lastStatus: number;
 }
 
-/** An INVITE that we sent and that has no final response. */
+/** An outgoing INVITE without a final response. */
 export interface PendingInviteClientRecord {
   readonly kind: 'pendingInviteClient';
   readonly key: string;
   readonly request: StoredMessage;
-  /** 0 when nothing has come back. */
+  /** 0 if no response has arrived. */
   readonly lastStatus: number;
   readonly cancel: CancelProgress;
   readonly isProxied: boolean;
 }
 
-/** A final response to INVITE. The 2xx itself is sent again by its dialog. */
+/** A final response to an INVITE. A 2xx is retransmitted by its dialog. */
 export interface RecentInviteFinalRecord {
   readonly kind: 'recentInviteFinal';
   readonly key: string;
   readonly hasOldKey: boolean;
   readonly response: StoredMessage;
   readonly lastStatus: number;
-  /** Milliseconds since 1970 by the wall clock, which both nodes share as well as NTP lets them. */
+  /** Wall-clock milliseconds since 1970. The nodes agree on it as closely as NTP allows. */
   readonly expiresWallMs: number;
-  /** With an old key: To tag of the response. */
+  /** The response's To tag, for an RFC 2543 key. */
   readonly answeredTag?: string;
 }
 
@@ -75,7 +75,7 @@ function status(fields: Fields, min: number, max: number): number {
   return isRight ? value : badRecord('lastStatus', `from ${String(min)} to ${String(max)}`);
 }
 
-/** Of an unanswered INVITE: 0 or 100 to 199. */
+/** Reads the status of an unanswered INVITE: 0, or 100 to 199. */
 function pendingStatus(fields: Fields): number {
   return fields['lastStatus'] === 0 ? 0 : status(fields, 100, 199);
 }
@@ -87,7 +87,10 @@ function cancelProgress(fields: Fields): CancelProgress {
     : badRecord('cancel', 'none, wanted or sent');
 }
 
-/** What came over the link, read again. @throws TypeError that names the field when it is not a record */
+/**
+ * Validates a record received from the partner.
+ * @throws TypeError naming the invalid field.
+ */
 export function parseTransactionRecord(value: unknown): TransactionRecord {
   if (typeof value !== 'object' || value === null) badRecord('kind', 'there');
   const fields = value as Fields;

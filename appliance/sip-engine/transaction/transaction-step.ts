@@ -1,24 +1,24 @@
 /**
- * What the four transaction machines have in common: their settings, what can happen to them, and what they want
- * done. All is data; transaction.ts does it.
+ * Settings, events and effects shared by the four transaction state machines. They are plain data; base-transaction.ts
+ * executes the effects.
  *
- * Timers by their letters in RFC 3261 table 4 and RFC 6026, and three without a letter: `Trying` (the
- * automatic 100), `Cancelled` (how long an INVITE waits for its end after the CANCEL, RFC 3261 section 9.1) and
- * `GiveUp` (a request nobody answered before its client gave up, RFC 4320 section 4.2).
+ * Timers are named by their letters in RFC 3261 table 4 and RFC 6026. Three have no letter: `Trying` (the automatic
+ * 100), `Cancelled` (how long an INVITE waits for its final response after a CANCEL, RFC 3261 section 9.1) and `GiveUp`
+ * (a request still unanswered when its client times out, RFC 4320 section 4.2).
  */
 
 export interface TransactionSettings {
-  /** Estimate of a round trip. */
+  /** Round-trip time estimate. */
   readonly t1Ms: number;
-  /** Longest interval between retransmissions of a request other than INVITE and of a final response to INVITE. */
+  /** Maximum retransmission interval for non-INVITE requests and for final responses to an INVITE. */
   readonly t2Ms: number;
-  /** Longest time a message stays in the network. */
+  /** Maximum time a message remains in the network. */
   readonly t4Ms: number;
-  /** How long a final response to our INVITE may be repeated over UDP; at least 32 s. */
+  /** How long a final response to our INVITE may be retransmitted over UDP. At least 32 s. */
   readonly timerDMs: number;
   /** How long a proxied INVITE may ring; more than 3 minutes (RFC 3261 section 16.6, step 11). */
   readonly timerCMs: number;
-  /** After how long an unanswered INVITE gets its 100; undefined leaves it to the core altogether. */
+  /** Delay before an unanswered INVITE gets an automatic 100. Undefined leaves the 100 to the core. */
   readonly tryingMs: number | undefined;
 }
 
@@ -31,7 +31,10 @@ export const DEFAULT_TRANSACTION_SETTINGS: TransactionSettings = {
   tryingMs: 200,
 };
 
-/** @throws RangeError for a time that is not a number from 1 */
+/**
+ * Fills in the default settings.
+ * @throws RangeError if a duration is not a finite number of at least 1.
+ */
 export function completeSettings(given: Partial<TransactionSettings>): TransactionSettings {
   const settings = { ...DEFAULT_TRANSACTION_SETTINGS, ...given };
   for (const [name, value] of Object.entries<number | undefined>(settings)) {
@@ -63,48 +66,49 @@ export type TimerEvent = { readonly kind: 'timer'; readonly timer: TimerName };
 export type TransportErrorEvent = { readonly kind: 'transportError' };
 
 export type ClientEvent =
-  /** A response that matches the transaction came in. */
+  /** A matching response arrived. */
   | { readonly kind: 'response'; readonly status: number }
-  /** The user wants the INVITE cancelled. */
+  /** The transaction user cancels the INVITE. */
   | { readonly kind: 'cancel' }
   | TimerEvent
   | TransportErrorEvent;
 
 export type ServerEvent =
-  /** The request came in once more. */
+  /** The request was retransmitted. */
   | { readonly kind: 'request' }
   | { readonly kind: 'ack' }
-  /** The user answers. */
+  /** The transaction user responds. */
   | { readonly kind: 'respond'; readonly status: number }
   | TimerEvent
   | TransportErrorEvent;
 
 /**
- * Why an answer of the user is not sent:
- * - finished: a final response was sent before, or the transaction has ended
- * - provisionalToNonInvite: 101-199 to anything but INVITE (RFC 4320 section 4.1)
- * - tryingTooEarly: 100 over UDP before the client's timer E has reached T2; it is sent by itself then (same place)
- * - timeoutToNonInvite: 408 to anything but INVITE, which can only arrive too late (RFC 4320 section 4.2)
+ * Why a response from the transaction user is not sent:
+ * - finished: a final response was already sent, or the transaction has ended
+ * - provisionalToNonInvite: 101-199 to a non-INVITE request (RFC 4320 section 4.1)
+ * - tryingTooEarly: 100 over UDP before the client's timer E has reached T2, at which point it is sent automatically
+ *   (same section)
+ * - timeoutToNonInvite: 408 to a non-INVITE request, which would always arrive too late (RFC 4320 section 4.2)
  */
 export type RefusedWhy = 'finished' | 'provisionalToNonInvite' | 'tryingTooEarly' | 'timeoutToNonInvite';
 
 export type TransactionEffect =
-  /** `trying`: a 100 made from the request, which becomes the last response. `response`: the last response. */
+  /** `trying` builds a 100 from the request and makes it the last response. `response` sends the last response. */
   | { readonly kind: 'send'; readonly what: 'request' | 'ack' | 'cancel' | 'response' | 'trying' }
-  /** Starts it anew when it is running. */
+  /** Restarts the timer if it is running. */
   | { readonly kind: 'startTimer'; readonly timer: TimerName; readonly delayMs: number }
   | { readonly kind: 'stopTimer'; readonly timer: TimerName }
   /**
-   * To the user. Always the last effect of a step: whatever the user does in turn meets the new state. `stray` is
-   * a response that belongs to this INVITE but not to this transaction any more.
+   * Delivers to the transaction user. It is always the last effect of a step, so re-entrant calls see the new state.
+   * `stray` is a response to this INVITE that the transaction no longer handles.
    */
   | {
       readonly kind: 'deliver';
       readonly what: 'request' | 'response' | 'ack' | 'timeout' | 'transport-error' | 'stray';
     }
-  /** The answer that the user gave is not sent and not kept. */
+  /** The transaction user's response is neither sent nor stored. */
   | { readonly kind: 'refuse'; readonly why: RefusedWhy }
-  /** Stops every timer and forgets the transaction. */
+  /** Stops all timers and removes the transaction. */
   | { readonly kind: 'terminate' };
 
 export interface Step<State> {
@@ -112,12 +116,12 @@ export interface Step<State> {
   readonly effects: readonly TransactionEffect[];
 }
 
-/** Timers B, F, H, J, L, M: the time after which nothing of a transaction can still be under way. */
+/** Duration of timers B, F, H, J, L and M, after which no message of a transaction can still be in flight. */
 export function transactionEndMs(settings: TransactionSettings): number {
   return 64 * settings.t1Ms;
 }
 
-/** When a client's timer E is set to T2 for the first time: 3.5 s (RFC 4320 section 4.1). */
+/** Returns when a client's timer E first reaches T2: 3.5 s by default (RFC 4320 section 4.1). */
 export function timerEReachesT2Ms(settings: TransactionSettings): number {
   let elapsedMs = 0;
   for (let intervalMs = settings.t1Ms; intervalMs < settings.t2Ms; intervalMs *= 2) elapsedMs += intervalMs;
@@ -126,7 +130,7 @@ export function timerEReachesT2Ms(settings: TransactionSettings): number {
 
 export type StatusClass = 'provisional' | 'success' | 'failure';
 
-/** Failure here is every final response that the transaction layer acknowledges: 3xx to 6xx. */
+/** `failure` covers 3xx to 6xx, the final responses that the transaction layer acknowledges. */
 export function statusClass(status: number): StatusClass {
   if (status < 200) return 'provisional';
   return status < 300 ? 'success' : 'failure';

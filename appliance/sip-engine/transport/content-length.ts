@@ -1,15 +1,15 @@
 /**
- * How long the body of a message in a stream is. Reads headers with the parser's own index: a framer that finds
- * another Content-Length than the parser does can be talked into seeing a message where there is a body.
+ * Finds the body length of a message in a stream. It uses the parser's own header index: if the framer and the parser
+ * disagreed on Content-Length, a message could be smuggled inside a body.
  */
 import { HEADER } from '../message/header-names.js';
 import { indexHeaders, STRIDE } from '../message/message-index.js';
 import { findNumber, isBlank } from '../message/sip-characters.js';
 
-/** What a length may be at most that is told from one that is no number. */
+/** Larger values are reported as not being a number. */
 const LENGTH_MAX = 2 ** 31 - 1;
 
-/** Without white space at its ends, that of a folded line included. */
+/** Trims white space, including the line breaks of a folded line. */
 function trimFolded(text: string, start: number, end: number): string {
   const isSpace = (at: number): boolean => isBlank(text.charCodeAt(at)) || '\r\n'.includes(text.charAt(at));
   let [from, to] = [start, end];
@@ -21,8 +21,9 @@ function trimFolded(text: string, start: number, end: number): string {
 export type BodyLength = { readonly bytes: number } | { readonly problem: string };
 
 /**
- * @param text the header section without its empty line
- * @param isCrLf how its lines end
+ * Reads Content-Length from a header section.
+ * @param text The header section without the empty line.
+ * @param isCrLf Whether lines end with CRLF rather than LF.
  */
 export function readBodyLength(text: string, isCrLf: boolean): BodyLength {
   const { names, offsets } = indexHeaders(text, text.indexOf('\n') + 1, isCrLf);
@@ -36,6 +37,6 @@ export function readBodyLength(text: string, isCrLf: boolean): BodyLength {
     if (bytes !== undefined && bytes !== length) return { problem: 'two different Content-Length' };
     bytes = length;
   }
-  // RFC 3261 20.14: over a stream it must be there.
+  // RFC 3261 20.14: Content-Length is mandatory on streams.
   return bytes === undefined ? { problem: 'there is no Content-Length' } : { bytes };
 }

@@ -1,22 +1,22 @@
 /**
- * Two answers to the question whether this node may speak for an address. The kernel alone is no answer: of IPv6 it
- * sends from addresses that the node does not have (any more) when non-local binding is allowed.
+ * Two implementations of `AddressGate`, which decides whether this node may use an address. The kernel cannot be relied
+ * on: with non-local binding it sends from IPv6 addresses that the node does not have.
  */
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { AddressGate } from './transport-port.js';
 
-/** Reading the interfaces costs some 0.1 ms, too much for every message. */
+/** Reading the interfaces takes about 0.1 ms, which is too slow for every message. */
 const CACHE_MS = 20;
 /**
- * An address that was not here may just have come. Phones connect within that millisecond, and what is refused them then is
- * lost: over TCP nobody sends it again.
+ * Shorter cache time for an absent address, which may have just arrived. Phones connect within a millisecond, and TCP
+ * messages rejected then are never retransmitted.
  */
 const ABSENT_CACHE_MS = 1;
 
 const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
 
-/** Loopback and wildcards: nobody takes them over. */
+/** Loopback and wildcard addresses never move between nodes. */
 function isAlwaysOwned(address: string): boolean {
   return address.startsWith('127.') || address === '::1' || WILDCARDS.includes(address);
 }
@@ -32,7 +32,7 @@ export interface InterfaceGateOptions {
   readonly readAddresses?: () => ReadonlySet<string>;
 }
 
-/** Owned is what an interface of this machine has: whoever moves addresses needs to tell nobody. */
+/** Treats an address as owned if a local interface has it, so moving an address needs no notification. */
 export class InterfaceGate implements AddressGate {
   readonly #clock: Clock;
   readonly #cacheMs: number;
@@ -58,7 +58,7 @@ export class InterfaceGate implements AddressGate {
   }
 }
 
-/** Owned is what somebody said. */
+/** Treats an address as owned if it has been set explicitly. */
 export class FixedGate implements AddressGate {
   readonly #addresses: Set<string>;
 

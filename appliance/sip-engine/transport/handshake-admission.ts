@@ -1,6 +1,6 @@
 /**
- * Who may begin a TLS handshake: so many at once, so many per second, the others in the order they came. After a
- * takeover all phones come back together, and their handshakes must not stop the calls.
+ * Limits the concurrency and rate of TLS handshakes and queues the rest in arrival order. After a takeover all phones
+ * reconnect at once, and their handshakes must not stall calls.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { TransportLimits } from './transport-port.js';
@@ -10,7 +10,7 @@ export type HandshakeLimits = Pick<
   'handshakesPerSecond' | 'handshakesMax' | 'handshakesWaitingMax'
 >;
 
-/** How much of a second's worth may begin at the same moment. */
+/** Burst size, as a share of the per-second limit. */
 const BURST_SHARE = 0.1;
 
 export class HandshakeAdmission {
@@ -31,19 +31,20 @@ export class HandshakeAdmission {
     this.#filledAtMs = clock.monotonicMs();
   }
 
-  /** Those that wait and those that have begun. */
+  /** Number of waiting and running handshakes. */
   get size(): number {
     return this.#waiting.size + this.#running;
   }
 
   /**
-   * @param begin called at once or later
-   * @returns to be called when it is over, or not wanted any more; undefined when too many wait
+   * Queues a handshake.
+   * @param begin Called when the handshake may start, possibly immediately.
+   * @returns A function to call when it finishes or is abandoned, or undefined if the queue is full.
    */
   enter(begin: () => void): (() => void) | undefined {
     if (this.#waiting.size >= this.#limits.handshakesWaitingMax) return undefined;
     let hasLeft = false;
-    // A function of its own for each, also when `begin` is the same one.
+    // Wrap it so that each entry is distinct, even if `begin` is the same function.
     const start = (): void => {
       begin();
     };

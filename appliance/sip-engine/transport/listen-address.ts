@@ -1,4 +1,7 @@
-/** Which addresses to bind. Each by itself: Node cannot say from which address an answer of a wildcard socket goes. */
+/**
+ * Expands wildcards so that each address is bound separately. Node cannot choose the source address of a reply on a
+ * wildcard socket.
+ */
 import { isIPv6, SocketAddress } from 'node:net';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import type { ListenAddress } from './transport-port.js';
@@ -9,7 +12,7 @@ const WILDCARDS: Readonly<Partial<Record<string, NetworkInterfaceInfo['family']>
   '::': 'IPv6',
 };
 
-/** The one spelling of an address that the system uses, too; anything that is no IPv6 address as it is. */
+/** Returns the system's canonical spelling of an IPv6 address. Other input is unchanged. */
 export function canonicalAddress(address: string): string {
   return isIPv6(address) && !address.includes('%')
     ? new SocketAddress({ address, family: 'ipv6' }).address
@@ -18,12 +21,12 @@ export function canonicalAddress(address: string): string {
 
 function localAddresses(family: NetworkInterfaceInfo['family']): string[] {
   const all = Object.values(networkInterfaces()).flatMap((infos = []) => infos);
-  // A link-local address is none without its interface, and SIP cannot name that (RFC 5118 4).
+  // A link-local address needs an interface zone, which SIP cannot express (RFC 5118 4).
   const usable = all.filter((info) => info.family === family && !info.address.startsWith('fe80:'));
   return [...new Set(usable.map(({ address }) => address))];
 }
 
-/** Wildcards become the addresses that this machine has now. */
+/** Replaces wildcards with the machine's current addresses. */
 export function expandListens(listens: readonly ListenAddress[]): ListenAddress[] {
   return listens.flatMap((listen) => {
     const family = WILDCARDS[listen.address];

@@ -1,12 +1,14 @@
-/** Addresses and networks, `10.77.0.20` and `10.0.0.0/8`, as an operator lists them. Asked for every datagram. */
+/**
+ * A set of configured addresses and networks, such as `10.77.0.20` and `10.0.0.0/8`. It is queried for every datagram.
+ */
 import { BlockList, isIPv6 } from 'node:net';
 
 export class NetworkSet {
   readonly #addresses = new Set<string>();
-  /** Undefined as long as there are no networks: asking it costs a microsecond. */
+  /** Undefined if there are no networks, which saves a microsecond per check. */
   readonly #networks: BlockList | undefined;
 
-  /** @param nets as the configuration has checked them */
+  /** @param nets Addresses and networks that the configuration has validated. */
   constructor(nets: readonly string[]) {
     const networks = nets.filter((net) => net.includes('/'));
     for (const net of nets) if (!net.includes('/')) this.#addresses.add(net);
@@ -17,7 +19,7 @@ export class NetworkSet {
     }
   }
 
-  /** @param address in its canonical spelling */
+  /** @param address An address in canonical spelling. */
   has(address: string): boolean {
     if (this.#addresses.has(address)) return true;
     return this.#networks?.check(address, isIPv6(address) ? 'ipv6' : 'ipv4') ?? false;

@@ -1,18 +1,18 @@
-/** Where SIP messages come from and go to. A flow is a value: it names a way, it holds no socket. */
+/** The source and destination of SIP messages. A flow is a plain value and holds no socket. */
 import type { Flow } from '../transaction/transaction-port.js';
 
 export type SipProtocol = 'udp' | 'tcp' | 'tls';
 
 export interface SipFlow extends Flow {
   readonly protocol: SipProtocol;
-  /** The address of ours that is used, as plain text without brackets; never a wildcard. */
+  /** The local address, without brackets. Never a wildcard. */
   readonly localAddress: string;
-  /** Of the listening socket, also for a connection that we opened. */
+  /** The listening port, even for an outgoing connection. */
   readonly localPort: number;
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** Of a stream: the connection it came by. Absent for one that has to be opened, and for UDP. */
+  /** The connection of a stream flow. Absent for UDP and for a connection that is not open yet. */
   readonly connectionId?: number;
-  /** Of TLS to be opened: the name that the certificate has to have; absent: the remote address. */
+  /** For an outgoing TLS connection, the name that the certificate must contain. Defaults to the remote address. */
   readonly serverName?: string;
 }

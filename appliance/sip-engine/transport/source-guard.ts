@@ -1,9 +1,8 @@
 /**
- * What a source may cost before anything of it is read: a rate of messages, a number of connections, and a penalty
- * box. Memory is bounded whatever addresses an attacker writes into his datagrams.
+ * Per-source limits that apply before parsing: a message rate, a connection limit and a penalty box. Memory is bounded
+ * even if an attacker spoofs source addresses.
  *
- * Who is forgotten is judged more mildly than before, never more harshly: a flood from many addresses cannot turn a
- * phone away.
+ * Evicting a source only resets its rate and penalty, so a flood from many addresses cannot get a phone rejected.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { isInClass, TOKEN } from '../message/sip-characters.js';
@@ -26,16 +25,17 @@ interface Level {
   atMs: number;
 }
 
-/** Several times what a phone lets pass between two registrations. */
+/** How long a successful authentication protects a source: several times a phone's registration interval. */
 const VOUCHED_MS = 600_000;
-/** Shorter than any SIP message; "INVITE a:b SIP/2.0" and its line end already are 20 bytes. */
+/** No SIP message is shorter: "INVITE a:b SIP/2.0" with its line ending is already 20 bytes. */
 const DATAGRAM_BYTES_MIN = 20;
 const CR = 0x0d;
 const LF = 0x0a;
 
 /**
- * Every method and every `SIP/2.0` begins with a character of a token; empty lines before it are allowed (RFC 3261 7.5).
- * @returns undefined for what may be a message
+ * Classifies a datagram by its first bytes. Every method and `SIP/2.0` starts with a token character, optionally after
+ * empty lines (RFC 3261 7.5).
+ * @returns undefined if it may be a SIP message.
  */
 export function findDatagramFault(bytes: Buffer): 'keepAlive' | 'garbage' | undefined {
   let start = 0;
@@ -45,8 +45,8 @@ export function findDatagramFault(bytes: Buffer): 'keepAlive' | 'garbage' | unde
 }
 
 /**
- * A map that forgets who has not been seen for long, in two generations: when the young one is full, the old one is
- * dropped. No order has to be kept, and nothing is ever searched.
+ * A bounded map of recently seen sources in two generations: when the young one is full, the old one is dropped. It
+ * needs no ordering or scanning.
  */
 class RecentMap {
   readonly #youngMax: number;
@@ -65,7 +65,7 @@ class RecentMap {
     return this.#young.get(source) ?? this.#old.get(source);
   }
 
-  /** Makes it with `first`, and keeps it among the young. */
+  /** Returns the entry, creating it with `first` if needed, and keeps it in the young generation. */
   touch(source: string, first: () => Level): Level {
     const known = this.#young.get(source);
     if (known !== undefined) return known;
@@ -84,12 +84,12 @@ export class SourceGuard {
   readonly #clock: Clock;
   readonly #limits: GuardLimits;
   readonly #trusted: NetworkSet;
-  /** Messages that each may still send; below zero: it has to be read later. */
+  /** Remaining message budget per source. A negative value means that reading must pause. */
   readonly #budgets: RecentMap;
   readonly #penalties: RecentMap;
-  /** Where somebody has proved who he is, and when. */
+  /** Sources that have authenticated, and when. */
   readonly #vouched: RecentMap;
-  /** Of those that have some: bounded by the limit of all connections. */
+  /** Open connections per source. Bounded by the total connection limit. */
   readonly #connections = new Map<string, number>();
 
   constructor(clock: Clock, limits: GuardLimits) {
@@ -105,7 +105,7 @@ export class SourceGuard {
     return this.#budgets.size + this.#penalties.size + this.#vouched.size;
   }
 
-  /** @returns undefined for a datagram to be read */
+  /** @returns The reason to drop the datagram, or undefined to accept it. */
   refuseDatagram(source: string, bytes: Buffer): RefusalReason | undefined {
     const fault = findDatagramFault(bytes);
     if (fault !== undefined) return fault;
@@ -118,8 +118,8 @@ export class SourceGuard {
   }
 
   /**
-   * Of a stream nothing may be dropped, so its reader makes a pause instead.
-   * @returns how long, in milliseconds; mostly 0
+   * Charges messages from a stream. They cannot be dropped, so the reader pauses instead.
+   * @returns The pause in milliseconds, usually 0.
    */
   spendOnStream(source: string, messages: number): number {
     if (messages === 0 || this.#trusted.has(source)) return 0;
@@ -128,7 +128,10 @@ export class SourceGuard {
     return budget.value >= 0 ? 0 : (-budget.value * 1000) / this.#limits.messagesPerSecond;
   }
 
-  /** Counts it when it may be opened; then `connectionClosed` has to follow. */
+  /**
+   * Returns the reason to reject a connection. If there is none, the connection is counted and `connectionClosed` must
+   * follow.
+   */
   refuseConnection(source: string): RefusalReason | undefined {
     const isTrusted = this.#trusted.has(source);
     const open = this.#connections.get(source) ?? 0;
@@ -145,22 +148,22 @@ export class SourceGuard {
   }
 
   /**
-   * For a failed authentication, for instance. It takes several: the source of a datagram can be forged, and nobody
-   * shall silence a phone with a single one.
+   * Adds penalty points, for example for a failed authentication. Blocking takes several, because a datagram's source
+   * can be spoofed and a single one must not silence a phone.
    */
   penalise(source: string, points = 1): void {
     if (this.#trusted.has(source) || this.#isVouched(source)) return;
     const { penaltyPointsMax } = this.#limits;
     const penalty = this.#penalties.touch(source, () => ({ value: 0, atMs: this.#clock.monotonicMs() }));
     const value = this.#faded(penalty) + points;
-    // Twice the threshold takes `penaltyMs` to fade to the threshold.
+    // Twice the threshold takes `penaltyMs` to decay to the threshold.
     penalty.value = value < penaltyPointsMax ? value : 2 * penaltyPointsMax;
     penalty.atMs = this.#clock.monotonicMs();
   }
 
   /**
-   * Somebody there has proved who he is. A gateway or a DECT base has many phones behind one address: those with a wrong
-   * password must not silence the others. Its rate stays limited.
+   * Exempts an authenticated source from penalties, but not from the rate limit. A gateway or DECT base has many phones
+   * behind one address, and one with a wrong password must not block the others.
    */
   vouch(source: string): void {
     const nowMs = this.#clock.monotonicMs();
@@ -179,7 +182,7 @@ export class SourceGuard {
     return penalty !== undefined && this.#faded(penalty) >= this.#limits.penaltyPointsMax;
   }
 
-  /** What is left of the points. */
+  /** Returns the penalty points left after decay. */
   #faded({ value, atMs }: Level): number {
     const { penaltyPointsMax, penaltyMs } = this.#limits;
     return Math.max(0, value - ((this.#clock.monotonicMs() - atMs) * penaltyPointsMax) / penaltyMs);

@@ -1,43 +1,45 @@
 /**
- * A process that stood still, with its machine or alone, does not know what happened meanwhile: the partner may have its
- * service addresses, and their calls. So it looks first who has them. Until then nothing leaves from here, and nothing
- * that came is worked on: an old INVITE would ring a second seat, an old timer end a call that goes on at the partner
- * (continuity.md rule 3).
+ * Rechecks address ownership after the process or its machine has stalled, because the partner may have taken over its
+ * service addresses and calls in the meantime. Until the check completes, nothing is sent or processed: an old INVITE
+ * would ring a second seat, and an old timer would end a call that continues on the partner (continuity.md rule 3).
  *
- * Never: holds anything for longer than ASK_MS_MAX. A node that cannot find out holds what it held (rule 5).
+ * Traffic is held for at most `CHECK_TIMEOUT_MS`. A node that cannot find out keeps the addresses it had (rule 5).
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { AddressGate } from './transport-port.js';
 
-export interface StandstillGateOptions {
-  /** What the machine itself says. */
+export interface StallGateOptions {
+  /** The gate that reflects the local interfaces. */
   readonly gate: AddressGate;
-  /** Service addresses that the partner has taken; may reject. */
+  /** Finds the service addresses that the partner has taken. May reject. */
   readonly findLost: () => Promise<ReadonlySet<string>>;
   readonly clock: Clock;
 }
 
-const LOOK_EVERY_MS = 20;
-/** The partner takes an address after three lost adverts at the earliest: 60 ms at 20 ms each. */
-const STILL_MS_MAX = 60;
+const POLL_INTERVAL_MS = 20;
 /**
- * A healthy live state answers within 1 ms. One that stood still as well may answer before it has caught up: then keepalived, which
- * comes first on the machine, has to be quicker than the engine.
+ * A longer gap counts as a stall. The partner takes an address after at least three missed VRRP advertisements: 60 ms
+ * at 20 ms each.
  */
-const ASK_MS_MAX = 100;
+const STALL_THRESHOLD_MS = 60;
+/**
+ * A healthy live-state store responds within 1 ms. One that also stalled may respond before it has caught up; in that
+ * case keepalived, which has priority on the machine, must react before the engine.
+ */
+const CHECK_TIMEOUT_MS = 100;
 
-export class StandstillGate implements AddressGate {
-  readonly #options: StandstillGateOptions;
+export class StallGate implements AddressGate {
+  readonly #options: StallGateOptions;
   #lost: ReadonlySet<string> = new Set();
   #seenMs: number;
-  #doubt: Promise<void> | undefined;
+  #pendingCheck: Promise<void> | undefined;
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(options: StandstillGateOptions) {
+  constructor(options: StallGateOptions) {
     this.#options = options;
     this.#seenMs = options.clock.monotonicMs();
-    this.#lookOnAndOn();
+    this.#schedulePoll();
   }
 
   stop(): void {
@@ -51,25 +53,26 @@ export class StandstillGate implements AddressGate {
 
   doubt(): Promise<void> | undefined {
     const nowMs = this.#options.clock.monotonicMs();
-    const isAwake = nowMs - this.#seenMs <= STILL_MS_MAX;
+    const isAwake = nowMs - this.#seenMs <= STALL_THRESHOLD_MS;
     this.#seenMs = nowMs;
-    if (!isAwake) this.#doubt ??= this.#ask();
-    return this.#doubt;
+    if (!isAwake) this.#pendingCheck ??= this.#checkOwnership();
+    return this.#pendingCheck;
   }
 
-  #lookOnAndOn(): void {
-    this.#timer = this.#options.clock.schedule(LOOK_EVERY_MS, () => {
+  #schedulePoll(): void {
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
       void this.doubt();
-      // What was lost leaves the interface in a moment; should it stay, nobody else has said so for good.
-      if (this.#lost.size > 0) this.#doubt ??= this.#ask();
-      if (!this.#isStopped) this.#lookOnAndOn();
+      // Keep checking lost addresses. One normally leaves the interface shortly; if it stays, the loss may have been
+      // only temporary.
+      if (this.#lost.size > 0) this.#pendingCheck ??= this.#checkOwnership();
+      if (!this.#isStopped) this.#schedulePoll();
     });
   }
 
-  async #ask(): Promise<void> {
+  async #checkOwnership(): Promise<void> {
     const { findLost, clock } = this.#options;
-    const patience = new AbortController();
-    const tooLate = clock.sleep(ASK_MS_MAX, patience.signal).then(
+    const timeout = new AbortController();
+    const tooLate = clock.sleep(CHECK_TIMEOUT_MS, timeout.signal).then(
       () => new Set<string>(),
       () => new Set<string>(),
     );
@@ -78,8 +81,8 @@ export class StandstillGate implements AddressGate {
     } catch {
       this.#lost = new Set();
     } finally {
-      patience.abort();
-      this.#doubt = undefined;
+      timeout.abort();
+      this.#pendingCheck = undefined;
     }
   }
 }

@@ -1,8 +1,9 @@
 /**
- * One TCP or TLS connection, whoever opened it.
+ * One inbound or outbound TCP or TLS connection.
  *
- * Invariants: it holds at most one message that has not ended and `outgoingBytesMax` for a peer that does not read;
- * every message given to `send` is either taken by the kernel or told to its sender; all its timers end with it.
+ * Invariants: it buffers at most one incomplete incoming message, and at most `outgoingBytesMax` for a peer that is not
+ * reading; every message passed to `send` is either accepted by the kernel or reported to its sender as failed; all its
+ * timers stop when it closes.
  */
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
@@ -13,7 +14,7 @@ import { StreamFramer, type FramedMessage } from './stream-framer.js';
 import { reasonOf, reportNotSent, type TransportContext } from './transport-context.js';
 import type { NotSentReason, RefusalReason } from './transport-port.js';
 
-/** With the message that waits for it to be open. */
+/** A message queued until the connection is open. */
 interface Waiting {
   readonly bytes: Buffer;
   readonly sender: WireSender;
@@ -21,47 +22,50 @@ interface Waiting {
 
 export interface StreamConnectionOptions {
   readonly context: TransportContext;
-  /** With connectionId. */
+  /** The flow, including its connection ID. */
   readonly flow: SipFlow & { readonly connectionId: number };
   readonly socket: Socket;
-  /** Of an opened one: the event after which the peer is known and may be written to. Accepted ones are there. */
+  /**
+   * For an outbound connection, the event after which the peer is verified and writable. Absent for an accepted
+   * connection.
+   */
   readonly openEvent?: 'connect' | 'secureConnect';
-  /** The last call. */
+  /** The final callback. */
   readonly onClosed: (connection: StreamConnection) => void;
 }
 
-/** For the answer to a message that could not be framed. */
+/** Time to send the response to a message that could not be framed. */
 const LINGER_MS = 1000;
-/** A peer whose machine is gone, or whose NAT has forgotten it, is noticed after this and ten probes. */
+/** An unreachable peer or an expired NAT mapping is detected after this idle time plus ten probes. */
 const KEEP_ALIVE_IDLE_MS = 30_000;
 const PONG = Buffer.from('\r\n');
 
 function isUntrusted(socket: Socket): boolean {
-  // Declared as an error that is always there; null until a certificate was found wanting.
+  // Typed as always present, but it is null unless certificate verification failed.
   return socket instanceof TLSSocket && Boolean(socket.authorizationError);
 }
 
 export class StreamConnection {
   readonly flow: SipFlow & { readonly connectionId: number };
   readonly isAccepted: boolean;
-  /** Resolves when nothing is left of it. */
+  /** Resolves when the connection has fully closed. */
   readonly closed: Promise<void>;
   #resolveClosed: () => void = () => undefined;
   readonly #context: TransportContext;
   readonly #socket: Socket;
   readonly #onClosed: (connection: StreamConnection) => void;
   readonly #framer: StreamFramer;
-  /** Until the connection is open: a server whose certificate is wrong gets nothing. */
+  /** Messages queued until the connection is open, so that a server with an invalid certificate receives nothing. */
   #waiting: Waiting[] | undefined;
   #waitingBytes = 0;
-  /** Why it was destroyed, when we did that. */
+  /** The reason, if we destroyed the connection. */
   #failure: NotSentReason | undefined;
   #error: Error | undefined;
   #isEnding = false;
-  /** Until it is open; then, of an accepted one, until its first message. */
+  /** Timeout for connecting or, on an accepted connection, for the first message. */
   #openTimer: Timer | undefined;
   #messageTimer: Timer | undefined;
-  /** While nothing is read, and before the end. */
+  /** Runs while reading is paused, and while lingering before the close. */
   #pauseTimer: Timer | undefined;
 
   constructor({ context, flow, socket, openEvent, onClosed }: StreamConnectionOptions) {
@@ -97,13 +101,13 @@ export class StreamConnection {
     }
   }
 
-  /** What was sent before still goes out, when the peer takes it. */
+  /** Closes the connection after flushing queued data, provided the peer reads it. */
   end(): void {
     if (this.#waiting === undefined) this.#socket.destroySoon();
     else this.destroy();
   }
 
-  /** @param reason for the senders of what was not taken */
+  /** @param reason Reported to the senders of unsent messages. */
   destroy(reason?: NotSentReason): void {
     this.#failure ??= reason;
     this.#socket.destroy();
@@ -116,7 +120,7 @@ export class StreamConnection {
     socket.on('data', (chunk: Buffer) => {
       this.#onData(chunk);
     });
-    // 'close' follows; without a listener it would end the process.
+    // 'close' follows. An 'error' event without a listener would crash the process.
     socket.on('error', (error) => {
       this.#error = error;
       if (this.#waiting !== undefined && isUntrusted(socket)) this.#onUntrusted(error);
@@ -127,7 +131,7 @@ export class StreamConnection {
     });
   }
 
-  /** Somebody has to hear of it: a carrier's certificate that has run out looks like a carrier that is away. */
+  /** Logs an error, because a carrier's expired certificate would otherwise look like a carrier outage. */
   #onUntrusted(error: Error): void {
     this.#failure ??= 'untrusted';
     const fields = { ...this.#name(), reason: error.message };
@@ -180,7 +184,7 @@ export class StreamConnection {
   }
 
   #receive({ bytes, problem }: FramedMessage): void {
-    // One before it may have closed the connection.
+    // An earlier message in the chunk may have closed the connection.
     if (this.isClosed) return;
     const { gate, guard, meter, deliver } = this.#context;
     const { protocol, localAddress, remoteAddress } = this.flow;
@@ -193,11 +197,11 @@ export class StreamConnection {
   }
 
   #pong(): void {
-    // Nobody is told: a peer that misses it opens another connection (RFC 5626 4.4.1).
+    // Ignore errors: a peer that misses the pong opens a new connection (RFC 5626 4.4.1).
     this.send(PONG, { onSendError: () => undefined });
   }
 
-  /** RFC 3261 18.3: what follows cannot be read. An answer may still go out. */
+  /** RFC 3261 18.3: the rest of the stream cannot be parsed. Waits briefly so that a response can still be sent. */
   #linger(fault: string, isAnswerable: boolean): void {
     this.#isEnding = true;
     this.#context.meter.refused('unframeable');
@@ -213,17 +217,17 @@ export class StreamConnection {
     });
   }
 
-  /** After every chunk: how long the rest of a message may take, and when the next chunk is read. */
+  /** Updates the partial-message timeout and the rate limit after each chunk. */
   #watch(messages: number): void {
     const pauseMs = this.#context.guard.spendOnStream(this.flow.remoteAddress, messages);
-    // A message that is not the one of the last chunk has a time of its own.
+    // Each new message gets its own timeout.
     if (messages > 0 || !this.#framer.isPartial) this.#stopMessageTimer();
     if (pauseMs === 0) this.#expectRest();
     else this.#pauseReading(pauseMs);
   }
 
   #pauseReading(pauseMs: number): void {
-    // The peer is not to blame for what we do not read.
+    // Time during which we are not reading does not count against the peer.
     this.#stopMessageTimer();
     this.#socket.pause();
     this.#pauseTimer?.cancel();
@@ -257,7 +261,7 @@ export class StreamConnection {
     });
   }
 
-  /** Without a reason of ours it is the system's or the peer's. */
+  /** Reports a send failure. Without a known reason, it is derived from the system error. */
   #report(sender: WireSender, known?: NotSentReason, cause?: Error): void {
     const reason =
       known ?? (cause === undefined ? 'connectionGone' : reasonOf(this.#context, this.flow, cause));

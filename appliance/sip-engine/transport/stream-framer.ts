@@ -1,8 +1,8 @@
 /**
- * Cuts a stream into messages by Content-Length (RFC 3261 18.3). Pure: the result does not depend on how the bytes
- * are spread over chunks, and the cost is linear in the bytes, also when they come one by one.
+ * Splits a stream into messages by Content-Length (RFC 3261 18.3). Pure: the result does not depend on chunk
+ * boundaries, and the cost is linear even if bytes arrive one at a time.
  *
- * Between messages, CRLFs are skipped (RFC 3261 7.5); a double one is a ping to be answered (RFC 5626 3.5.1).
+ * CRLFs between messages are skipped (RFC 3261 7.5). A double CRLF is a ping that must be answered (RFC 5626 3.5.1).
  */
 import { isInClass, TOKEN } from '../message/sip-characters.js';
 import { readBodyLength } from './content-length.js';
@@ -14,14 +14,14 @@ export interface FramerLimits {
 
 export interface FramedMessage {
   readonly bytes: Buffer;
-  /** The bytes are a header section only: where its message ends is not known. */
+  /** Set if the message length is unusable. `bytes` then holds only the header section. */
   readonly problem?: string;
 }
 
 export interface Framed {
   readonly messages: readonly FramedMessage[];
   readonly pings: number;
-  /** The stream cannot be read any further; nothing comes out of the framer from now on. */
+  /** The stream cannot be parsed any further, and the framer emits nothing more. */
   readonly fault?: string;
 }
 
@@ -33,17 +33,17 @@ const PING = [CR, LF, CR, LF];
 
 export class StreamFramer {
   readonly #limits: FramerLimits;
-  /** Bytes that are not used up, from #start to #end; the room beyond is spare. */
+  /** Unconsumed bytes are between `#start` and `#end`; the rest is spare capacity. */
   #buffer = EMPTY;
   #start = 0;
   #end = 0;
-  /** Up to here there is no end of the header section. */
+  /** The header section does not end before this offset. */
   #scanned = 0;
-  /** Two ends of line, as the start line writes them. */
+  /** The empty line that ends the headers, in the line-ending style of the start line. */
   #terminator: '\r\n\r\n' | '\n\n' | undefined;
-  /** Known with the header section. */
+  /** Known once the header section is complete. */
   #messageEnd: number | undefined;
-  /** How many bytes of PING have come, between messages. */
+  /** Number of `PING` bytes matched so far between messages. */
   #pingBytes = 0;
   #pings = 0;
   #fault: string | undefined;
@@ -52,7 +52,7 @@ export class StreamFramer {
     this.#limits = limits;
   }
 
-  /** A message has begun and not ended. */
+  /** True if an incomplete message is buffered. */
   get isPartial(): boolean {
     return this.#end > this.#start;
   }
@@ -72,7 +72,7 @@ export class StreamFramer {
     return fault === undefined ? { messages, pings } : { messages, pings, fault };
   }
 
-  /** Room grows by doubling, so that a message that comes byte by byte is copied a few times only. */
+  /** The buffer grows by doubling, so a message that arrives byte by byte is copied only a few times. */
   #append(chunk: Buffer): void {
     if (this.#start === this.#end) {
       this.#forgetAll();
@@ -96,7 +96,7 @@ export class StreamFramer {
     this.#end = used;
   }
 
-  /** An idle connection holds no memory. */
+  /** Releases the buffer, so that an idle connection holds no memory. */
   #forgetAll(): void {
     this.#buffer = EMPTY;
     this.#start = 0;
@@ -117,7 +117,7 @@ export class StreamFramer {
     return headerEnd === undefined ? undefined : this.#measure(headerEnd);
   }
 
-  /** @returns whether a message begins */
+  /** @returns Whether a message starts. */
   #skipEmptyLines(): boolean {
     while (this.#start < this.#end) {
       const byte = this.#buffer[this.#start];
@@ -141,7 +141,7 @@ export class StreamFramer {
     this.#pings += 1;
   }
 
-  /** Of the empty line, inclusive. */
+  /** Returns the offset just after the empty line that ends the headers. */
   #findHeaderEnd(): number | undefined {
     const bytes = this.#buffer.subarray(0, this.#end);
     if (this.#terminator === undefined) {
@@ -173,7 +173,7 @@ export class StreamFramer {
 
   #takeMessage(end: number): FramedMessage | undefined {
     if (end > this.#end) return undefined;
-    // A copy: a message that is kept must not keep everything that came with it.
+    // Copy, so that a retained message does not retain the whole chunk.
     const bytes = Buffer.from(this.#buffer.subarray(this.#start, end));
     this.#start = end;
     this.#scanned = end;

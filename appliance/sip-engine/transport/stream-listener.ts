@@ -1,16 +1,16 @@
 /** One listening TCP socket. */
 import { createServer, isIPv6, type AddressInfo, type Server, type Socket } from 'node:net';
 
-/** All phones of a partner that died, within the round trip that they need to be accepted. */
+/** Large enough for all of a failed partner's phones to reconnect within one round trip. */
 const BACKLOG = 1024;
 
 export interface StreamListenerOptions {
   readonly address: string;
   readonly port: number;
-  /** Nothing is read of a new socket until somebody wants it. */
+  /** Accepted sockets start paused. */
   readonly isPaused: boolean;
   readonly onSocket: (socket: Socket, listener: StreamListener) => void;
-  /** Of accepting; it goes on. */
+  /** Called for accept errors. The listener keeps running. */
   readonly onError: (error: Error) => void;
 }
 
@@ -24,7 +24,7 @@ export class StreamListener {
     ({ address: this.address, port: this.port } = server.address() as AddressInfo);
   }
 
-  /** @throws the system's error */
+  /** @throws The system error if the socket cannot be bound. */
   static async open(options: StreamListenerOptions): Promise<StreamListener> {
     const { address, port, isPaused, onSocket, onError } = options;
     const server = createServer({ pauseOnConnect: isPaused });
@@ -46,7 +46,7 @@ export class StreamListener {
     return listener;
   }
 
-  /** Waits for its connections. */
+  /** Stops listening and resolves once all connections have closed. */
   close(): Promise<void> {
     return new Promise((resolve) => {
       this.#server.close(() => {

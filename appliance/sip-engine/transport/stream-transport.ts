@@ -1,4 +1,4 @@
-/** All TCP and TLS connections: those that others open to our listens, and those that we open. */
+/** Manages all inbound and outbound TCP and TLS connections. */
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Rng } from '../../../cluster/base/rng.js';
@@ -19,13 +19,13 @@ export interface StreamTransportOptions {
   readonly onConnectionClosed: (flow: SipFlow) => void;
 }
 
-/** For peers to take what was sent last. */
+/** Time at shutdown for peers to read the last messages. */
 const CLOSE_MS = 1000;
-/** Ids of one process lie together, those of two processes apart: 2^20 runs of 2^32 ids. */
+/** Each process draws its connection IDs from one of 2^20 ranges of 2^32 IDs. */
 const RUNS = 2 ** 20;
 const IDS_OF_RUN = 2 ** 32;
 
-/** Of connections that may stand for one another (RFC 3261 18.1.1); a verified name is part of what they are. */
+/** Key of interchangeable connections (RFC 3261 18.1.1). It includes the verified server name. */
 function routeOf(flow: SipFlow): string {
   const { protocol, localAddress, localPort, remoteAddress, remotePort, serverName = '' } = flow;
   return [protocol, localAddress, localPort, remoteAddress, remotePort, serverName].join(' ');
@@ -37,7 +37,7 @@ export class StreamTransport {
   readonly #listeners: StreamListener[] = [];
   readonly #connections = new Map<number, StreamConnection>();
   readonly #byRoute = new Map<string, StreamConnection>();
-  /** From accept to close, hence also those whose handshake is not over; below TLS. */
+  /** Raw accepted TCP sockets, including those still in the TLS handshake. */
   readonly #accepted = new Set<Socket>();
   #openedByUs = 0;
   #tls: TlsMaterial | undefined;
@@ -48,7 +48,8 @@ export class StreamTransport {
     this.#options = options;
     this.#context = options.context;
     this.#tls = options.tls;
-    // A flow that was stored by an earlier process, or by the partner, must not lead to somebody else.
+    // Start in a random range, so that a flow stored by a previous process or the partner cannot match another peer's
+    // connection.
     this.#lastId = options.rng.integer(0, RUNS - 1) * IDS_OF_RUN;
   }
 
@@ -64,7 +65,11 @@ export class StreamTransport {
     return this.#connections.has(id);
   }
 
-  /** @returns the port; @throws the system's error, SIP_BAD_CERTIFICATE */
+  /**
+   * Starts listening.
+   * @returns The bound port.
+   * @throws The system error, or SIP_BAD_CERTIFICATE.
+   */
   async open({ protocol, address, port }: ListenAddress): Promise<number> {
     const isTls = protocol === 'tls';
     if (isTls) this.#acceptor ??= new TlsAcceptor(this.#context, checkTlsMaterial(this.#tls));
@@ -83,13 +88,13 @@ export class StreamTransport {
     return listener.port;
   }
 
-  /** @throws SIP_BAD_CERTIFICATE; the old one is still used */
+  /** @throws SIP_BAD_CERTIFICATE, in which case the old certificate stays in use. */
   replaceTls(material: TlsMaterial): void {
     this.#tls = checkTlsMaterial(material);
     this.#acceptor?.replace(material);
   }
 
-  /** @throws for a port that is none */
+  /** @throws If the port is invalid. */
   send(bytes: Buffer, flow: SipFlow, sender: WireSender): void {
     const { connectionId } = flow;
     const known =
@@ -108,7 +113,7 @@ export class StreamTransport {
     }
   }
 
-  /** Idempotent. What was sent before still goes out, when the peers take it soon. */
+  /** Closes all connections after flushing queued data, provided the peers read it promptly. Idempotent. */
   async close(): Promise<void> {
     const closed = this.#listeners.splice(0).map((listener) => listener.close());
     this.#acceptor?.close();
@@ -147,7 +152,7 @@ export class StreamTransport {
   }
 
   #accept(socket: Socket, listen: Pick<SipFlow, 'protocol' | 'localAddress' | 'localPort'>): void {
-    // Until a connection is made of it nobody else listens, and it may be reset at any time.
+    // The socket has no error listener until it becomes a connection, and it may be reset at any time.
     socket.on('error', () => undefined);
     const { remoteAddress, remotePort } = socket;
     const source = canonicalAddress(remoteAddress ?? '');
@@ -171,7 +176,7 @@ export class StreamTransport {
     }
   }
 
-  /** When there is none, the guard has counted it. */
+  /** Returns the reason to reject a connection. If there is none, the guard has counted it. */
   #refusalOf(source: string, localAddress: string): RefusalReason | undefined {
     const { gate, guard, limits } = this.#context;
     if (!gate.isOwned(localAddress)) return 'notOwner';

@@ -1,4 +1,4 @@
-/** Server side of TLS, behind listeners that accept the sockets. */
+/** Performs server-side TLS handshakes on sockets that the listeners have accepted. */
 import type { Socket } from 'node:net';
 import { createServer, type Server, type TLSSocket } from 'node:tls';
 import { HandshakeAdmission } from './handshake-admission.js';
@@ -6,7 +6,7 @@ import { serverTlsOptions } from './tls-material.js';
 import type { TransportContext } from './transport-context.js';
 import type { TlsMaterial } from './transport-port.js';
 
-/** Both ends, as the socket and the TLS socket on it tell them alike. */
+/** Key made of both endpoints, which is the same for a raw socket and its TLS socket. */
 function pathOf({ localAddress, localPort, remoteAddress, remotePort }: Socket): string {
   return [localAddress, localPort, remoteAddress, remotePort].join(' ');
 }
@@ -18,10 +18,10 @@ interface Handshake {
 
 export class TlsAcceptor {
   readonly #context: TransportContext;
-  /** It listens to nothing: sockets are handed to it when it is their turn. */
+  /** This server does not listen. Sockets are passed to it once admitted. */
   readonly #server: Server;
   readonly #admission: HandshakeAdmission;
-  /** By path. */
+  /** Keyed by `pathOf`. */
   readonly #handshakes = new Map<string, Handshake>();
 
   constructor(context: TransportContext, material: TlsMaterial) {
@@ -40,17 +40,17 @@ export class TlsAcceptor {
     });
   }
 
-  /** Waiting and running. */
+  /** Number of waiting and running handshakes. */
   get handshakes(): number {
     return this.#admission.size;
   }
 
-  /** For handshakes that begin from now on. */
+  /** Uses a new certificate for future handshakes. */
   replace(material: TlsMaterial): void {
     this.#server.setSecureContext(serverTlsOptions(material));
   }
 
-  /** @param socket paused, and with a listener of its errors */
+  /** @param socket A paused socket that already has an error listener. */
   accept(socket: Socket, onSecure: (socket: TLSSocket) => void): void {
     const { clock, limits, meter } = this.#context;
     const path = pathOf(socket);
@@ -81,7 +81,7 @@ export class TlsAcceptor {
     socket.once('close', finish);
   }
 
-  /** Handshakes that are not over end. */
+  /** Aborts all unfinished handshakes. */
   close(): void {
     this.#admission.close();
     for (const { socket } of this.#handshakes.values()) socket.destroy();

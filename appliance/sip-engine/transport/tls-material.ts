@@ -1,4 +1,4 @@
-/** Certificates and keys as Node wants them. */
+/** Converts certificates and keys to Node's TLS options. */
 import { isIP } from 'node:net';
 import { createSecureContext, type ConnectionOptions, type TlsOptions } from 'node:tls';
 import { sipErrors } from '../errors.js';
@@ -6,14 +6,14 @@ import type { TlsMaterial } from './transport-port.js';
 
 const MIN_VERSION = 'TLSv1.2';
 const TICKET_KEYS_BYTES = 48;
-/** The same on both nodes, or the partner resumes nothing. */
+/** Must be the same on both nodes, or the partner cannot resume sessions. */
 const SESSION_CONTEXT = 'wardline-sip';
 
 function badCertificate(reason: string, cause?: unknown): Error {
   return sipErrors.SIP_BAD_CERTIFICATE({ reason }, cause);
 }
 
-/** @throws SIP_BAD_CERTIFICATE, also when there is none */
+/** @throws SIP_BAD_CERTIFICATE if the material is invalid or missing. */
 export function checkTlsMaterial(material: TlsMaterial | undefined): TlsMaterial {
   if (material === undefined) throw badCertificate('none is given');
   const { key, cert, ca, ticketKeys } = material;
@@ -37,7 +37,7 @@ export function serverTlsOptions({ key, cert, ticketKeys }: TlsMaterial): TlsOpt
   };
 }
 
-/** Our certificate is shown to a server that asks for one. */
+/** Includes our certificate, for servers that request a client certificate. */
 export function clientTlsOptions(material: TlsMaterial, serverName?: string): ConnectionOptions {
   const { key, cert, ca, rejectUnauthorized = true } = material;
   return {
@@ -46,7 +46,7 @@ export function clientTlsOptions(material: TlsMaterial, serverName?: string): Co
     rejectUnauthorized,
     minVersion: MIN_VERSION,
     ...(ca === undefined ? {} : { ca }),
-    // RFC 6066 3: an address is no server name. Without one, the certificate has to have the address.
+    // RFC 6066 3: an IP address is not a valid server name. Without a name, the certificate must contain the address.
     ...(serverName === undefined || isIP(serverName) !== 0 ? {} : { servername: serverName }),
   };
 }

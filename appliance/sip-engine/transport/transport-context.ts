@@ -1,4 +1,4 @@
-/** What all parts of one transport layer share. */
+/** State shared by all parts of one transport layer. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { WireSender } from '../transaction/transaction-port.js';
 import type { LimitedLog } from '../observability/limited-log.js';
@@ -18,11 +18,11 @@ export interface TransportContext {
   readonly log: LimitedLog;
   readonly limits: TransportLimits;
   readonly gate: AddressGate;
-  /** What the machine has: the gate may hear of a loss later than the kernel. */
+  /** The machine's actual addresses. The gate may learn of a loss later than the kernel. */
   readonly interfaces: AddressGate;
   readonly guard: SourceGuard;
   readonly meter: TransportMeter;
-  /** Hands a message to the user. Never throws. */
+  /** Delivers a message to the transport's user. Never throws. */
   readonly deliver: (bytes: Buffer, flow: SipFlow, problem?: string) => void;
 }
 
@@ -33,7 +33,7 @@ export interface NotSent {
   readonly cause?: unknown;
 }
 
-/** Counts a failure and tells it to the sender, whose own failure ends nothing. */
+/** Counts a send failure and reports it to the sender. Exceptions from the sender are caught. */
 export function reportNotSent(
   { meter, log }: TransportContext,
   { flow, sender, reason, cause }: NotSent,
@@ -49,10 +49,10 @@ export function reportNotSent(
   }
 }
 
-/** What Linux says when the source address has gone from the machine, before it looks at the destination. */
+/** Linux errors for a source address that has left the machine. They occur before the destination is considered. */
 const SOURCE_GONE = new Set(['ENETUNREACH', 'EADDRNOTAVAIL', 'EINVAL']);
 
-/** Whether an error of the system is the peer's, or comes of an address that is not ours any more. */
+/** Classifies a system error as a lost local address or an ordinary failure. */
 export function reasonOf({ gate, interfaces }: TransportContext, flow: SipFlow, cause: Error): NotSentReason {
   const isSourceGone = 'code' in cause && SOURCE_GONE.has(String(cause.code));
   const isOwned = gate.isOwned(flow.localAddress) && interfaces.isOwned(flow.localAddress);

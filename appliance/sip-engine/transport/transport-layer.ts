@@ -1,9 +1,9 @@
 /**
- * Where SIP messages come in and go out: UDP, TCP and TLS on the service addresses of both nodes of a pair.
+ * The SIP transport layer: UDP, TCP and TLS on the service addresses of both nodes of a pair.
  *
- * Invariants: nothing leaves from a service address that this node does not own, and nothing that comes for one is
- * handed on, whatever the kernel would do; no source can make this process hold memory or time without bound; an
- * error of the network, or of whoever is handed a message, ends neither a handler nor the process.
+ * Invariants: nothing is sent from, or delivered for, a service address that this node does not own, regardless of what
+ * the kernel allows; no source can consume unbounded memory or time; an error in the network or in a message handler
+ * never stops a listener or the process.
  */
 import { isIPv6 } from 'node:net';
 import { isOperatingError } from '../../../cluster/base/errors.js';
@@ -27,7 +27,7 @@ import {
 } from './transport-port.js';
 import { UdpTransport } from './udp-transport.js';
 
-/** For judging an error of the system, as good as not cached. */
+/** Near-zero cache time for classifying system errors. */
 const INTERFACES_MS = 1;
 
 export class TransportLayer implements Wire<SipFlow> {
@@ -50,8 +50,8 @@ export class TransportLayer implements Wire<SipFlow> {
       guard: new SourceGuard(clock, limits),
       meter: new TransportMeter(),
       deliver: (bytes, flow, problem) => {
-        this.#afterDoubt(() => {
-          this.#hand(bytes, flow, problem);
+        this.#afterOwnershipCheck(() => {
+          this.#deliver(bytes, flow, problem);
         });
       },
     };
@@ -67,14 +67,14 @@ export class TransportLayer implements Wire<SipFlow> {
   }
 
   /**
-   * All or none.
-   * @returns what is listened to, wildcards expanded and with the real ports
+   * Opens all sockets, or none if one fails.
+   * @returns The open endpoints, with wildcards expanded and actual ports.
    * @throws SIP_CANNOT_LISTEN, SIP_BAD_CERTIFICATE
    */
   async open(): Promise<readonly ListenAddress[]> {
     const opened: ListenAddress[] = [];
     try {
-      // One after the other: the first one that fails is named.
+      // Open sequentially, so that the error names the first failure.
       for (const listen of expandListens(this.#options.listens)) opened.push(await this.#openOne(listen));
     } catch (error) {
       await this.close();
@@ -84,9 +84,12 @@ export class TransportLayer implements Wire<SipFlow> {
     return opened;
   }
 
-  /** Never throws; every failure is told to `sender`, at once or later. @see NotSentError */
+  /**
+   * Sends a message. Never throws; failures are reported to `sender`, synchronously or later.
+   * @see NotSentError
+   */
   send(bytes: Buffer, flow: SipFlow, sender: WireSender): void {
-    this.#afterDoubt(() => {
+    this.#afterOwnershipCheck(() => {
       this.#send(bytes, flow, sender);
     });
   }
@@ -100,14 +103,14 @@ export class TransportLayer implements Wire<SipFlow> {
       if (flow.protocol === 'udp') this.#udp.send(bytes, flow, sender);
       else this.#streams.send(bytes, flow, sender);
     } catch (cause) {
-      // A port of 0 or above 65535 out of somebody's Contact.
+      // For example, a peer's Contact has port 0 or a port above 65535.
       reportNotSent(this.#context, { flow, sender, reason: 'failed', cause });
     }
   }
 
   /**
-   * A flow to a destination from one of our listens: of the same protocol and family, the one `from` names when it
-   * is among them, otherwise the first that this node owns.
+   * Returns a flow to the target from a listening socket of the same protocol and address family. It prefers `from`,
+   * then the first address that this node owns.
    */
   flowTo(
     target: FlowTarget,
@@ -128,20 +131,23 @@ export class TransportLayer implements Wire<SipFlow> {
     };
   }
 
-  /** Whether a connection is still open, for a flow that was kept. */
+  /** Checks whether a stored flow's connection is still open. */
   hasConnection(id: number): boolean {
     return this.#streams.has(id);
   }
 
   /**
-   * For the moment at which this node loses a service address: its phones have to connect to the partner, and find
-   * out now instead of at their next message.
+   * Closes the connections of a service address that this node has lost, so that its phones reconnect to the partner
+   * now rather than at their next message.
    */
   dropConnectionsOf(localAddress: string): void {
     this.#streams.dropConnectionsOf(localAddress);
   }
 
-  /** New connections get it, open ones stay. @throws SIP_BAD_CERTIFICATE; the old one is still used */
+  /**
+   * Uses a new certificate for new connections. Existing connections stay open.
+   * @throws SIP_BAD_CERTIFICATE, in which case the old certificate stays in use.
+   */
   replaceTls(material: TlsMaterial): void {
     this.#streams.replaceTls(material);
   }
@@ -197,15 +203,15 @@ export class TransportLayer implements Wire<SipFlow> {
     );
   }
 
-  /** In order: whatever waits is done before what comes later. */
-  #afterDoubt(act: () => void): void {
+  /** Runs `act` after any pending ownership check, preserving order. */
+  #afterOwnershipCheck(act: () => void): void {
     const doubt = this.#context.gate.doubt?.();
     if (doubt === undefined) act();
     else void doubt.then(act);
   }
 
-  #hand(bytes: Buffer, flow: SipFlow, problem: string | undefined): void {
-    // It may have been found out meanwhile that the partner has the address.
+  #deliver(bytes: Buffer, flow: SipFlow, problem: string | undefined): void {
+    // The ownership check may have found that the partner has the address.
     if (!this.#context.gate.isOwned(flow.localAddress)) {
       this.#context.meter.refused('notOwner');
       return;
@@ -215,7 +221,7 @@ export class TransportLayer implements Wire<SipFlow> {
     });
   }
 
-  /** What the user's code throws ends that one call. */
+  /** An exception from the handler affects only this invocation. */
   #runHandler(handler: () => void): void {
     try {
       handler();

@@ -1,4 +1,4 @@
-/** Counts what comes, goes and is refused. */
+/** Counts received, sent and rejected traffic. */
 import type { SipProtocol } from './sip-flow.js';
 import type { NotSentReason, RefusalReason, Traffic, TransportCounts } from './transport-port.js';
 

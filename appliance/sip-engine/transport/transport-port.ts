@@ -1,12 +1,12 @@
-/** What the transports are given and what they tell: addresses, limits, counts, and why something was not sent. */
+/** Types of the transport layer's interface: addresses, limits, counters and failure reasons. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { SipFlow, SipProtocol } from './sip-flow.js';
 
 /**
- * RFC 3261 18.1.1: a request above this goes over TCP, because a path with an unknown MTU may lose its fragments.
- * Whoever chooses the destination applies it, with `flowTo`; this folder sends what it is given.
+ * RFC 3261 18.1.1: a larger request must use TCP, because a path with an unknown MTU may lose fragments. The code that
+ * chooses the destination applies this with `flowTo`; the transports send whatever they are given.
  */
 export const UDP_REQUEST_BYTES_MAX = 1300;
 
@@ -14,9 +14,9 @@ export interface ListenAddress {
   readonly protocol: SipProtocol;
   /** Without brackets. `*` and `0.0.0.0` stand for all IPv4 addresses of this machine, `::` for all IPv6 ones. */
   readonly address: string;
-  /** 0: any free one. */
+  /** 0 selects any free port. */
   readonly port: number;
-  /** Of the service address, 1 to 16 letters and digits; default `x`. It becomes part of branches and tags. */
+  /** Service address ID of 1 to 16 letters and digits, used in branches and tags. Default `x`. */
   readonly addressId?: string;
 }
 
@@ -24,54 +24,54 @@ export interface FlowTarget {
   readonly protocol: SipProtocol;
   readonly address: string;
   readonly port: number;
-  /** The name that a certificate has to have, when the address was found by a name (RFC 5922 7.2). */
+  /** The name that the certificate must contain, if the address was resolved from a name (RFC 5922 7.2). */
   readonly serverName?: string;
 }
 
 export interface TlsMaterial {
-  /** PEM. */
+  /** Private key in PEM format. */
   readonly key: string | Buffer;
-  /** PEM, with its chain. */
+  /** Certificate with its chain, in PEM format. */
   readonly cert: string | Buffer;
-  /** PEM: who signs those that we connect to; default: the certificate authorities that Node knows. */
+  /** CAs trusted for outgoing connections, in PEM format. Defaults to Node's built-in CAs. */
   readonly ca?: string | Buffer;
-  /** 48 bytes, the same on both nodes, so that a phone resumes its session at the partner. */
+  /** 48 bytes, shared by both nodes so that a phone can resume its session at the partner. */
   readonly ticketKeys?: Buffer;
-  /** False: connect to anybody. Default true. */
+  /** False disables verification of server certificates. Default true. */
   readonly rejectUnauthorized?: boolean;
 }
 
 export interface TransportLimits {
-  /** Per source; what comes faster is dropped (datagrams) or read later (streams). */
+  /** Per source. Excess datagrams are dropped, and streams are paused. */
   readonly messagesPerSecond: number;
   readonly messageBurst: number;
-  /** Addresses without limits: the partner, the trunks. */
+  /** Addresses exempt from the limits, such as the partner and the trunks. */
   readonly trustedSources: readonly string[];
-  /** For which a rate is remembered. */
+  /** Number of sources whose rate is tracked. */
   readonly trackedSourcesMax: number;
-  /** Points of `penalise` after which a source is not heard, and for how long; points fade in the same time. */
+  /** Penalty points at which a source is blocked, and (`penaltyMs`) for how long. Points decay over the same period. */
   readonly penaltyPointsMax: number;
   readonly penaltyMs: number;
-  /** Of those that others opened. A phone keeps its connection, so they are not closed for being idle. */
+  /** Limit on inbound connections. Phones keep their connections open, so idle ones are not closed. */
   readonly connectionsMax: number;
   readonly connectionsPerSourceMax: number;
-  /** Of those that we opened. */
+  /** Limit on outbound connections. */
   readonly outgoingConnectionsMax: number;
-  /** A full handshake costs some 3 ms of the only core; all phones come back at once after a takeover. */
+  /** A full handshake takes about 3 ms of the single thread, and all phones reconnect at once after a takeover. */
   readonly handshakesPerSecond: number;
   readonly handshakesMax: number;
   readonly handshakesWaitingMax: number;
   readonly headerBytesMax: number;
   readonly bodyBytesMax: number;
-  /** Waiting for a peer that does not read, per connection. */
+  /** Per-connection limit on data queued for a peer that is not reading. */
   readonly outgoingBytesMax: number;
-  /** For a connection that we open, the handshake included. */
+  /** Timeout for an outbound connection, including the handshake. */
   readonly connectMs: number;
-  /** From accept to the end of the handshake, waiting for its turn included. */
+  /** Timeout from accept to the end of the handshake, including time in the queue. */
   readonly handshakeMs: number;
-  /** From accept to the end of the first message: nobody holds a connection without saying anything. */
+  /** Timeout from accept to the end of the first message, so that silent connections are closed. */
   readonly firstMessageMs: number;
-  /** From the first to the last byte of a message. */
+  /** Timeout from the first to the last byte of a message. */
   readonly messageMs: number;
 }
 
@@ -97,51 +97,51 @@ export const TRANSPORT_LIMITS: TransportLimits = Object.freeze({
   messageMs: 10_000,
 });
 
-/** Whether this node may speak for a service address. Asked at every message, in both directions. */
+/** Decides whether this node may use a service address. It is consulted for every message in both directions. */
 export interface AddressGate {
   isOwned(address: string): boolean;
-  /** Pending while it is being found out; undefined: it is known. Never rejects. */
+  /** Returns a promise while ownership is being rechecked, or undefined if it is known. Never rejects. */
   doubt?(): Promise<void> | undefined;
-  /** Looks at nothing any more. */
+  /** Stops polling. */
   stop?(): void;
 }
 
-/** Why something that came was not handed on. */
+/** Why incoming data was not delivered. */
 export type RefusalReason =
-  /** No message by its first bytes. */
+  /** The first bytes show that it is not a SIP message. */
   | 'garbage'
   | 'keepAlive'
   | 'tooFast'
   | 'penalised'
-  /** It came for a service address that the partner has. */
+  /** It arrived for a service address that the partner owns. */
   | 'notOwner'
   | 'tooManyConnections'
   | 'tooManyOfSource'
   | 'tooManyHandshakes'
   | 'handshakeFailed'
   | 'handshakeTooSlow'
-  /** The length of a message is unknown, wrong or too large. */
+  /** The message length is missing, invalid or too large. */
   | 'unframeable'
   | 'messageTooSlow'
   | 'silent';
 
-/** Why something was not sent. */
+/** Why a message was not sent. */
 export type NotSentReason =
   /** The service address belongs to the partner. */
   | 'notOwner'
-  /** No socket of ours has this local address. */
+  /** No local socket has this address. */
   | 'noTransport'
   | 'connectionGone'
   | 'tooManyConnections'
-  /** The peer does not read. */
+  /** The peer is not reading. */
   | 'queueFull'
   | 'connectTooSlow'
-  /** The server has no certificate that we believe; `cause` says why. */
+  /** The server's certificate is not trusted; `cause` has the details. */
   | 'untrusted'
-  /** What the system or TLS said, in `cause`. */
+  /** A system or TLS error, given in `cause`. */
   | 'failed';
 
-/** Given to WireSender.onSendError. */
+/** The error passed to `WireSender.onSendError`. */
 export class NotSentError extends Error {
   override readonly name: string = 'NotSentError';
   readonly reason: NotSentReason;
@@ -156,7 +156,7 @@ export class NotSentError extends Error {
   }
 }
 
-/** The peer is not at fault, and may be served by the partner already. */
+/** The local address has moved. The peer is not at fault and may already be served by the partner. */
 export class NotOwnerError extends NotSentError {
   override readonly name = 'NotOwnerError';
   readonly localAddress: string;
@@ -172,7 +172,7 @@ export interface Traffic {
   readonly bytes: number;
 }
 
-/** Since the start, except what is there `now`. */
+/** Counters since start-up, except for the gauges in `now`. */
 export interface TransportCounts {
   readonly received: Readonly<Record<SipProtocol, Traffic>>;
   readonly sent: Readonly<Record<SipProtocol, Traffic>>;
@@ -180,7 +180,7 @@ export interface TransportCounts {
   readonly notSent: Readonly<Partial<Record<NotSentReason, number>>>;
   readonly connectionsAccepted: number;
   readonly connectionsOpened: number;
-  /** Errors thrown by whoever was handed a message. */
+  /** Exceptions thrown by message handlers. */
   readonly handlerErrors: number;
   readonly now: {
     readonly connections: number;
@@ -191,20 +191,20 @@ export interface TransportCounts {
 
 export interface TransportOptions {
   readonly clock: Clock;
-  /** A strong one: connection ids must differ from those of an earlier process. */
+  /** Must be a strong generator, so that connection IDs differ from those of a previous process. */
   readonly rng: Rng;
   readonly log: Log;
   readonly listens: readonly ListenAddress[];
-  /** For listens and connections of TLS. */
+  /** Required for TLS listeners and connections. */
   readonly tls?: TlsMaterial;
   readonly limits?: Partial<TransportLimits>;
   readonly gate: AddressGate;
   /**
-   * One message, called synchronously; the bytes are the receiver's. What it throws is caught and counted.
-   * @param problem of a stream: why the message could not be cut out of it (RFC 3261 18.3). The bytes are then its
-   * header section, to be answered with 400 over the same flow at once; the connection closes soon after.
+   * Called synchronously for each message. The receiver owns the bytes. Exceptions are caught and counted.
+   * @param problem Why a stream message could not be framed (RFC 3261 18.3). `bytes` then holds its header section,
+   *   which must be answered with 400 on the same flow immediately, because the connection closes soon after.
    */
   readonly onMessage: (bytes: Buffer, flow: SipFlow, problem?: string) => void;
-  /** Once for each connection, also for one that could not be opened. */
+  /** Called once per connection, including one that failed to open. */
   readonly onConnectionClosed?: (flow: SipFlow) => void;
 }

@@ -2,10 +2,10 @@
 import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram';
 import { isIP, isIPv6 } from 'node:net';
 
-/** Some 3000 messages: what comes while a garbage collection or a large dialog import holds the thread. */
+/** About 3000 messages: enough for a garbage collection or a large dialog import that blocks the thread. */
 const BUFFER_BYTES = 4 * 1024 * 1024;
 
-/** Nothing is ever resolved here; with Node's own lookup a name from the network would ask the name server. */
+/** Accepts only IP addresses. Node's default lookup would send a name from the network to the DNS server. */
 const takeLiterally: NonNullable<SocketOptions['lookup']> = (host, _options, callback) => {
   const family = isIP(host);
   callback(family === 0 ? new Error(`${host} is no address`) : null, host, family);
@@ -15,7 +15,7 @@ export interface UdpListenerOptions {
   readonly address: string;
   readonly port: number;
   readonly onDatagram: (bytes: Buffer, remote: RemoteInfo) => void;
-  /** Of receiving; the socket stays. */
+  /** Called for receive errors. The socket stays open. */
   readonly onError: (error: Error) => void;
 }
 
@@ -29,10 +29,10 @@ export class UdpListener {
     ({ address: this.address, port: this.port } = socket.address());
   }
 
-  /** @throws the system's error */
+  /** @throws The system error if the socket cannot be bound. */
   static async open({ address, port, onDatagram, onError }: UdpListenerOptions): Promise<UdpListener> {
     const isV6 = isIPv6(address);
-    // The kernel takes what net.core.rmem_max allows, without a word.
+    // The kernel silently caps the buffer at net.core.rmem_max.
     const socket = createSocket({
       type: isV6 ? 'udp6' : 'udp4',
       ipv6Only: isV6,
@@ -57,7 +57,7 @@ export class UdpListener {
     return new UdpListener(socket);
   }
 
-  /** @throws for a port or address that is none */
+  /** @throws If the port or address is invalid. */
   send(bytes: Buffer, address: string, port: number, onDone: (error: Error | null) => void): void {
     this.#socket.send(bytes, port, address, onDone);
   }

@@ -1,4 +1,4 @@
-/** All UDP sockets. */
+/** Manages all UDP sockets. */
 import type { RemoteInfo } from 'node:dgram';
 import type { WireSender } from '../transaction/transaction-port.js';
 import type { SipFlow } from './sip-flow.js';
@@ -18,7 +18,11 @@ export class UdpTransport {
     this.#context = context;
   }
 
-  /** @returns the port; @throws the system's error */
+  /**
+   * Binds a socket.
+   * @returns The bound port.
+   * @throws The system error.
+   */
   async open({ address, port }: ListenAddress): Promise<number> {
     const listener: UdpListener = await UdpListener.open({
       address,
@@ -58,7 +62,7 @@ export class UdpTransport {
     const { guard, gate, meter, deliver } = this.#context;
     const fault = guard.refuseDatagram(remote.address, bytes);
     const refusal = fault ?? (gate.isOwned(listener.address) ? undefined : 'notOwner');
-    // Port 0 can be forged, and not be answered.
+    // Source port 0 can be spoofed and cannot be replied to.
     if (refusal !== undefined || remote.port === 0) {
       meter.refused(refusal ?? 'garbage');
       return;

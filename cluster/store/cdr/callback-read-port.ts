@@ -1,11 +1,11 @@
-/** Places of callbacks as the store has them: for whoever starts when live state is gone. */
+/** Reads callback requests from the store, to recover them at start-up when live state has been lost. */
 import type { CallbackRecord } from './cdr-port.js';
 
 export interface CallbackReadPort {
   /**
-   * Who is still to be called back, longest waiting first.
-   * @param home service address that their calls came to
-   * @param beforeWallMs only what was written before, ms of the wall clock
+   * Returns the pending callback requests, longest waiting first.
+   * @param home Home node of the service address on which the calls arrived.
+   * @param beforeWallMs Only requests written before this wall-clock time are returned.
    * @throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
    */
   findCallbacks(home: string, beforeWallMs: number): Promise<readonly CallbackRecord[]>;

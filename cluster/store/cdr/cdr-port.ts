@@ -1,109 +1,115 @@
 /**
- * The record of every call: exactly one, opened at the first INVITE, closed whatever happens. Nothing here waits, throws
- * or answers; what is told twice is written once. Times are ms of the wall clock; when none is given, it is now.
+ * Writes call detail records (CDRs). Every call has exactly one, opened at the first INVITE and always closed. No
+ * method blocks or throws, and a repeated report is written once. Times are wall-clock milliseconds and default to now.
  */
 
 export interface CallFacts {
-  /** Routing's name of it; null: in no queue yet. */
+  /** The department's name in the routing config, or null if the call has not been queued. */
   readonly department: string | null;
-  /** As the queue has it. */
+  /** The call's priority in the queue. */
   readonly priority: number;
   readonly isEmergency: boolean;
-  /** When somebody first answered. */
+  /** When the call was first answered. */
   readonly answeredWallMs: number | null;
-  /** Who was talked to last. */
+  /** The last seat that was connected to the caller. */
   readonly seat: string | null;
-  readonly callTaker: string | null;
-  /** Null: nobody knows whether it is recorded. */
+  readonly agent: string | null;
+  /** Null if it is unknown whether the call is recorded. */
   readonly recording: boolean | null;
 }
 
 export interface OpenedCall extends Partial<CallFacts> {
   readonly callId: string;
-  /** Of the service address that has the call. */
+  /** Generation of the service address that owns the call. */
   readonly generation: number;
   readonly direction: 'inbound' | 'internal' | 'outbound';
-  /** Normalised number or seat; empty when withheld. */
+  /** A normalised number or a seat. Empty if the number is withheld. */
   readonly caller: string;
   readonly dialled: string;
   readonly openedWallMs: number;
 }
 
 export interface CallStepRecord {
-  /** A stable word: queued, offered, answered ... */
+  /** A stable identifier, such as queued, offered or answered. */
   readonly kind: string;
   readonly detail?: Readonly<Record<string, string>>;
 }
 
 export interface CallEnd {
-  /** A stable word. */
+  /** A stable identifier. */
   readonly reason: string;
-  /** 1.0 to 5.0 of the worse leg; undefined: nothing is known. */
+  /** MOS of the worse leg, from 1.0 to 5.0. Undefined if unknown. */
   readonly mos?: number;
 }
 
 export interface TriggerRecord {
-  /** Of the caller's making; the same for the undo. */
+  /** Chosen by the code that reports the trigger. An undo uses the same ID. */
   readonly triggerId: string;
   readonly callId: string;
-  /** number, key, text, hotKey */
+  /** One of number, key, text or hotKey. */
   readonly input: string;
-  /** The key, the number, or the word that matched; never a whole sentence of a patient. */
+  /** The DTMF digit, number or keyword that matched. Never a patient's whole sentence. */
   readonly word: string;
-  /** A person, or a recogniser by its name. */
+  /** A person, or the name of a speech recogniser. */
   readonly source: string;
-  /** 0 to 1 */
+  /** From 0 to 1. */
   readonly confidence: number;
-  /** The rule that decided. */
+  /** The rule that matched. */
   readonly reason: string;
-  /** What became of it. */
+  /** The result of the trigger. */
   readonly outcome: string;
 }
 
-/** A place in a queue whose caller has hung up and is called back. */
+/** A queue entry whose caller has hung up and will be called back. */
 export interface CallbackRecord {
   readonly entryId: string;
   readonly callId: string;
   readonly generation: number;
   readonly department: string;
   readonly priority: number;
-  /** All that a call-taker needs. */
+  /** The skills that an agent must have. */
   readonly skills: readonly string[];
-  /** Undefined: an ordinary place. */
+  /** Undefined for an ordinary queue entry. */
   readonly trigger: string | undefined;
   readonly number: string;
-  /** By which he called. */
+  /** The trunk on which the original call arrived. */
   readonly trunkId: string;
-  /** asked: he pressed the key; lost: his line was cut. */
+  /** `asked`: the caller pressed the callback key. `lost`: the call was dropped. */
   readonly reason: 'asked' | 'lost';
-  /** The service address that his call came to. */
+  /** Home node of the service address on which the original call arrived. */
   readonly home: string;
-  /** The waiting clock, which never restarts. */
+  /** Start of the waiting time, which is never reset. */
   readonly arrivedWallMs: number;
   readonly state: 'waiting' | 'calling' | 'done' | 'givenUp';
   readonly attempts: number;
 }
 
-export interface CallRecordPort {
-  /** The first INVITE; or a call that came over from the partner, or from the process before, as it stands now. */
+export interface CdrPort {
+  /**
+   * Opens the CDR at the first INVITE, or with the current state of a call adopted from the partner or the previous
+   * process.
+   */
   open(call: OpenedCall): void;
-  /** Something has become known. */
-  change(callId: string, facts: Partial<CallFacts>): void;
-  /** A line of the call's history, with what it changes. */
-  step(callId: string, step: CallStepRecord, facts?: Partial<CallFacts>): void;
-  /** The end, and a step that says so. */
+  /** Updates fields of an open CDR. */
+  change(callId: string, fields: Partial<CallFacts>): void;
+  /** Appends a step to the call's history, together with the fields that it changes. */
+  step(callId: string, step: CallStepRecord, fields?: Partial<CallFacts>): void;
+  /** Closes the CDR and appends a final step. */
   close(callId: string, end: CallEnd): void;
-  /** Somebody else goes on with it, and with its record: this process writes nothing of it any more. */
+  /** Hands the CDR off together with its call. This process no longer writes to it. */
   leave(callId: string): void;
-  /** What the call was about, as the call-taker wrote it up: mostly after the end, and perhaps corrected. */
+  /**
+   * Sets the disposition code that the agent chose. This usually happens after the call has ended, and it may be
+   * corrected later.
+   */
   disposition(callId: string, code: string): void;
   trigger(trigger: TriggerRecord): void;
   undoTrigger(triggerId: string): void;
   callback(entry: CallbackRecord): void;
   /**
-   * Closes what was open when an earlier process of this node died.
-   * @param livesOn ids of calls that go on here; they are known as if this process had opened them
-   * @returns ids of the calls that were closed
+   * Closes the CDRs that were left open when an earlier process on this node crashed.
+   * @param continuingCallIds IDs of calls that continue here. Their CDRs are treated as if this process had opened them.
+   * @returns IDs of the calls whose CDRs were closed.
    */
-  closeOrphans(reason: string, livesOn: ReadonlySet<string>): readonly string[];
+  closeOrphans(reason: string, continuingCallIds: ReadonlySet<string>): readonly string[];
 }

@@ -1,37 +1,40 @@
 /**
- * Records of calls as people and the dry run of routing look at them. All answers are this node's own copy, however old:
- * they are there without a leader. Times are ms of the wall clock.
+ * Reads CDRs for the panel and the routing dry run. All reads use the local replica, so they may be stale but work
+ * without a leader. Times are wall-clock milliseconds.
  */
 import type { Backlog } from '../batching-writer.js';
 import type { CallFacts, CallStepRecord, OpenedCall, TriggerRecord } from './cdr-port.js';
 
-/** Who had a call: one of these people, or of these phones. */
+/** Matches calls handled by any of these agents or seats. */
 export interface CallHandlers {
-  readonly callTakers: readonly string[];
+  readonly agents: readonly string[];
   readonly seats: readonly string[];
 }
 
-/** Steps that bring a call into the queue of a `department`, which their detail names. */
-export const PLACING_STEPS: readonly string[] = ['queued', 'overflowed', 'moved'];
+/** Step kinds that put a call into a queue. Their detail names the `department`. */
+export const QUEUEING_STEPS: readonly string[] = ['queued', 'overflowed', 'moved'];
 
 export interface CallFilter {
-  /** By the time of the first INVITE, both ends included. */
+  /** Range for the time of the first INVITE, inclusive at both ends. */
   readonly fromWallMs: number;
   readonly toWallMs: number;
-  /** Digits that the caller's or the dialled number contains. */
+  /** Digits that the caller's number or the dialled number must contain. */
   readonly number?: string;
-  /** That has the call, or has had it. Null: of none, such as what somebody of the house has dialled. */
+  /**
+   * A department that has or once had the call. Null matches calls without a department, such as those dialled from an
+   * internal phone.
+   */
   readonly department?: string | null;
   readonly handlers?: CallHandlers;
   readonly isEmergency?: boolean;
   readonly isOpen?: boolean;
-  /** The last call of the page before. */
+  /** Pagination cursor: the last call of the previous page. */
   readonly before?: { readonly openedWallMs: number; readonly callId: string };
   /** 1 to 1000. */
   readonly limit: number;
 }
 
-export interface CallRecord extends Omit<OpenedCall, keyof CallFacts | 'direction'>, CallFacts {
+export interface Cdr extends Omit<OpenedCall, keyof CallFacts | 'direction'>, CallFacts {
   readonly node: string;
   readonly direction: string;
   readonly endedWallMs: number | null;
@@ -54,39 +57,44 @@ export interface RecordedTrigger extends TriggerRecord {
 }
 
 export interface TriggerFilter {
-  /** Both ends included. */
+  /** Time range, inclusive at both ends. */
   readonly fromWallMs: number;
   readonly toWallMs: number;
-  /** The last one of the page before. */
+  /** Pagination cursor: the last trigger of the previous page. */
   readonly before?: Pick<RecordedTrigger, 'wallMs' | 'triggerId'>;
   /** 1 to 1000. */
   readonly limit: number;
 }
 
-/** With what is known of its call. */
-export interface PastTrigger
-  extends RecordedTrigger, Pick<CallRecord, 'dialled' | 'caller' | 'openedWallMs'> {}
+/** A recorded trigger with details of its call. */
+export interface PastTrigger extends RecordedTrigger, Pick<Cdr, 'dialled' | 'caller' | 'openedWallMs'> {}
 
 export interface CallHistory {
-  readonly call: CallRecord;
-  /** Of all nodes that had the call, by time. */
+  readonly call: Cdr;
+  /** Steps from all nodes that handled the call, in time order. */
   readonly steps: readonly RecordedStep[];
   readonly triggers: readonly RecordedTrigger[];
 }
 
-export interface CallRecordCounts {
+export interface CdrCounts {
   readonly openCalls: number;
   readonly callbacksWaiting: number;
-  /** Of this node: what is not in the store yet. Undefined: this process does not write. */
+  /** This node's entries that are not in the store yet. Undefined if this process does not write. */
   readonly backlog: Backlog | undefined;
 }
 
-/** Each throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
-export interface CallRecordReadPort {
-  /** The latest first. @throws RangeError for a limit that is out of bounds */
-  findCalls(filter: CallFilter): Promise<readonly CallRecord[]>;
+/** Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
+export interface CdrReadPort {
+  /**
+   * Returns matching calls, newest first.
+   * @throws RangeError if the limit is out of range.
+   */
+  findCalls(filter: CallFilter): Promise<readonly Cdr[]>;
   findCall(callId: string): Promise<CallHistory | undefined>;
-  /** The latest first. @throws RangeError for a limit that is out of bounds */
+  /**
+   * Returns matching triggers, newest first.
+   * @throws RangeError if the limit is out of range.
+   */
   findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]>;
-  counts(): Promise<CallRecordCounts>;
+  counts(): Promise<CdrCounts>;
 }

@@ -1,11 +1,11 @@
 /**
- * Call records by way of the outbox. Each change writes the whole row anew under a higher revision, so that the newest
- * one alone is enough; the row of an open call is kept in the journal until it is closed, so that whoever starts after a
- * process that died knows what was open.
+ * Writes CDRs through the outbox. Each change rewrites the whole row with a higher revision, so the newest row is
+ * sufficient. The journal keeps the row of an open call until it is closed, so that the next process knows which CDRs
+ * were open at a crash.
  *
- * Revisions and the numbers of steps are stamps: the wall clock's ms, or one more than the last stamp. A process that
- * died may have sent rows that its journal never had; the next one's stamps are higher without asking anybody. They are
- * also when the machine's clock begins years ago after a power cut.
+ * Revisions and step numbers are stamps: the wall clock in milliseconds, or the previous stamp plus one. A crashed
+ * process may have sent rows that never reached its journal, and the next process's stamps are higher without any
+ * coordination. Stamps also keep increasing if the clock restarts years in the past after a power cut.
  */
 import type { Clock } from '../../base/clock.js';
 import type { Log } from '../../base/log.js';
@@ -13,7 +13,7 @@ import type {
   CallbackRecord,
   CallEnd,
   CallFacts,
-  CallRecordPort,
+  CdrPort,
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
@@ -22,9 +22,9 @@ import type { AuditEntry } from '../identity/identity-port.js';
 import type { Keep, OutboxPort } from '../outbox-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
 
-export interface OutboxCallRecordsOptions {
+export interface OutboxCdrsOptions {
   readonly outbox: OutboxPort;
-  /** Of this node. */
+  /** This node's ID. */
   readonly node: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -32,15 +32,15 @@ export interface OutboxCallRecordsOptions {
 
 const KEEP_PREFIX = 'call/';
 
-export class OutboxCallRecords implements CallRecordPort {
-  readonly #options: OutboxCallRecordsOptions;
-  /** By call id. */
+export class OutboxCdrs implements CdrPort {
+  readonly #options: OutboxCdrsOptions;
+  /** Open CDRs, keyed by call ID. */
   readonly #open = new Map<string, CallRow>();
-  /** Of earlier processes, until it is known which live on. */
+  /** IDs of calls opened by earlier processes, until it is known which of them continue. */
   readonly #inherited = new Set<string>();
   #lastStamp = 0;
 
-  constructor(options: OutboxCallRecordsOptions) {
+  constructor(options: OutboxCdrsOptions) {
     this.#options = options;
     this.#lastStamp = options.outbox.inheritedWallMs;
     for (const [key, value] of options.outbox.inherited) {
@@ -76,16 +76,16 @@ export class OutboxCallRecords implements CallRecordPort {
     this.#write(row, known === undefined ? this.#newStep(callId, { kind: 'opened' }) : undefined);
   }
 
-  change(callId: string, facts: Partial<CallFacts>): void {
+  change(callId: string, fields: Partial<CallFacts>): void {
     const row = this.#find(callId, 'change');
-    if (row !== undefined) this.#write(this.#changed(row, facts));
+    if (row !== undefined) this.#write(this.#changed(row, fields));
   }
 
-  step(callId: string, step: CallStepRecord, facts?: Partial<CallFacts>): void {
+  step(callId: string, step: CallStepRecord, fields?: Partial<CallFacts>): void {
     const stepRow = this.#newStep(callId, step);
-    const row = facts === undefined ? undefined : this.#find(callId, step.kind);
-    if (row === undefined || facts === undefined) this.#put('call-step', stepRow);
-    else this.#write(this.#changed(row, facts), stepRow);
+    const row = fields === undefined ? undefined : this.#find(callId, step.kind);
+    if (row === undefined || fields === undefined) this.#put('call-step', stepRow);
+    else this.#write(this.#changed(row, fields), stepRow);
   }
 
   close(callId: string, end: CallEnd): void {
@@ -97,7 +97,7 @@ export class OutboxCallRecords implements CallRecordPort {
     const row = this.#open.get(callId);
     this.#open.delete(callId);
     this.#inherited.delete(callId);
-    // Its row is told once more, so that the journal forgets that it is open here.
+    // Write the row once more so that the journal stops keeping it as open.
     if (row !== undefined) this.#put('call', { row }, { key: `${KEEP_PREFIX}${callId}`, value: undefined });
   }
 
@@ -118,20 +118,20 @@ export class OutboxCallRecords implements CallRecordPort {
     this.#put('callback', { ...entry, node, revision: this.#stamp(), changedWallMs: this.#wallMs() });
   }
 
-  /** Of no call alone. */
+  /** Writes an audit entry that concerns no single call. */
   audit(entry: AuditEntry): void {
     this.#put('audit', entry);
   }
 
-  closeOrphans(reason: string, livesOn: ReadonlySet<string>): readonly string[] {
-    const orphans = [...this.#inherited].filter((callId) => !livesOn.has(callId));
+  closeOrphans(reason: string, continuingCallIds: ReadonlySet<string>): readonly string[] {
+    const orphans = [...this.#inherited].filter((callId) => !continuingCallIds.has(callId));
     this.#inherited.clear();
-    // When the process died nobody wrote down; it lived at least until its last entry.
-    const diedWallMs = this.#options.outbox.inheritedWallMs;
+    // The time of the crash was not recorded, so use the time of the process's last entry.
+    const crashedWallMs = this.#options.outbox.inheritedWallMs;
     for (const callId of orphans) {
       const row = this.#open.get(callId);
       if (row === undefined) continue;
-      const endedWallMs = Math.max(diedWallMs, row.answered_wall_ms ?? row.opened_wall_ms);
+      const endedWallMs = Math.max(crashedWallMs, row.answered_wall_ms ?? row.opened_wall_ms);
       this.#end(row, { reason }, Math.floor(endedWallMs), { foundWallMs: String(this.#wallMs()) });
     }
     return orphans;
@@ -145,7 +145,7 @@ export class OutboxCallRecords implements CallRecordPort {
       revision: this.#stamp(),
       ended_wall_ms: endedWallMs,
       end_reason: reason,
-      // A wall clock that was set back makes no negative times.
+      // Avoid negative durations if the wall clock was stepped back.
       waited_ms: Math.max(0, answeredMs - opened_wall_ms),
       talked_ms: Math.max(0, endedWallMs - answeredMs),
       mos: mos ?? null,
@@ -162,8 +162,8 @@ export class OutboxCallRecords implements CallRecordPort {
     this.#put('call', data, { key: `${KEEP_PREFIX}${row.call_id}`, value: row });
   }
 
-  #changed(row: CallRow, facts: Partial<CallFacts>): CallRow {
-    return { ...row, ...columnsOf(facts), revision: this.#stamp() };
+  #changed(row: CallRow, fields: Partial<CallFacts>): CallRow {
+    return { ...row, ...columnsOf(fields), revision: this.#stamp() };
   }
 
   #find(callId: string, what: string): CallRow | undefined {
@@ -192,7 +192,7 @@ export class OutboxCallRecords implements CallRecordPort {
   }
 }
 
-/** A call of which nothing is known yet. */
+/** Column defaults for a new call. */
 const UNKNOWN = {
   department: null,
   priority: 0,
@@ -202,22 +202,22 @@ const UNKNOWN = {
   waited_ms: null,
   talked_ms: null,
   seat: null,
-  call_taker: null,
+  agent: null,
   end_reason: null,
   mos: null,
   recording: null,
 };
 
-/** Only what is given. */
-function columnsOf(facts: Partial<CallFacts>): Partial<CallRow> {
-  const { department, priority, isEmergency, answeredWallMs, seat, callTaker, recording } = facts;
+/** Maps only the fields that are present to columns. */
+function columnsOf(fields: Partial<CallFacts>): Partial<CallRow> {
+  const { department, priority, isEmergency, answeredWallMs, seat, agent, recording } = fields;
   return {
     ...(department === undefined ? {} : { department }),
     ...(priority === undefined ? {} : { priority }),
     ...(isEmergency === undefined ? {} : { is_emergency: isEmergency ? 1 : 0 }),
     ...(answeredWallMs === undefined ? {} : { answered_wall_ms: floor(answeredWallMs) }),
     ...(seat === undefined ? {} : { seat }),
-    ...(callTaker === undefined ? {} : { call_taker: callTaker }),
+    ...(agent === undefined ? {} : { agent }),
     ...(recording === undefined ? {} : { recording: recording === null ? null : Number(recording) }),
   };
 }

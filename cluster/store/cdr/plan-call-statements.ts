@@ -1,7 +1,7 @@
 /**
- * What is written into the store about calls. Pure. Each statement may come twice, late, or from a node that has lost the
- * call since: a row is replaced only by one of a higher (generation, revision) (continuity rule 15), a step and a trigger
- * are written once, and an older disposition does not replace a newer one.
+ * Converts call entries of the outbox to SQL. Pure. A statement may arrive twice, late, or from a node that no longer
+ * owns the call. A row is therefore replaced only by one with a higher (generation, revision) (continuity rule 15),
+ * steps and triggers are inserted once, and an older disposition never replaces a newer one.
  */
 import type { CallbackRecord, TriggerRecord } from './cdr-port.js';
 import type { AuditEntry } from '../identity/identity-port.js';
@@ -9,7 +9,7 @@ import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
 import type { SqlValue, Statement } from '../store-port.js';
 
-/** As in the table `calls`, but for the disposition, which comes by its own way. */
+/** A row of the `calls` table without the disposition, which is written separately. */
 export interface CallRow {
   readonly call_id: string;
   readonly node: string;
@@ -27,7 +27,7 @@ export interface CallRow {
   readonly waited_ms: number | null;
   readonly talked_ms: number | null;
   readonly seat: string | null;
-  readonly call_taker: string | null;
+  readonly agent: string | null;
   readonly end_reason: string | null;
   readonly mos: number | null;
   readonly recording: number | null;
@@ -42,11 +42,12 @@ export interface StepRow {
   readonly detail: Readonly<Record<string, string>>;
 }
 
-type SinceThree = 'home' | 'trunkId' | 'reason' | 'skills' | 'trigger';
-/** A journal may be older than what is needed to go on with a place. */
-type OldCallback = Omit<CallbackRecord, SinceThree> & Partial<Pick<CallbackRecord, SinceThree>>;
+type FieldsSinceMigration3 = 'home' | 'trunkId' | 'reason' | 'skills' | 'trigger';
+/** Older journals lack the fields needed to recover a callback request. */
+type OldCallback = Omit<CallbackRecord, FieldsSinceMigration3> &
+  Partial<Pick<CallbackRecord, FieldsSinceMigration3>>;
 
-/** Entries of the outbox by their kind. Journals outlive an upgrade: add fields and kinds, never change one. */
+/** Outbox entry types by kind. Journals outlive an upgrade, so add fields and kinds but never change existing ones. */
 export interface CallEntries {
   readonly call: { readonly row: CallRow; readonly step?: StepRow };
   readonly 'call-step': StepRow;
@@ -63,7 +64,7 @@ export interface CallEntries {
     readonly revision: number;
     readonly changedWallMs: number;
   };
-  /** What became of calls as a whole: a takeover. */
+  /** An event that affects many calls, such as a takeover. */
   readonly audit: AuditEntry;
 }
 
@@ -73,14 +74,17 @@ type Values = Readonly<Record<string, SqlValue>>;
 
 interface Insert {
   readonly head: string;
-  /** `(?, ?)` of one row. */
+  /** The placeholders of one row, such as `(?, ?)`. */
   readonly places: string;
   readonly tail: string;
-  /** Replaces the row as a whole: the key, the generation and the revision are its first three values. */
+  /**
+   * Whether the statement replaces the whole row. Its first three values are then the key, the generation and the
+   * revision.
+   */
   readonly isWhole: boolean;
 }
 
-/** By their SQL: of the same kind for each call. */
+/** The known INSERT statements, keyed by their SQL text, which is the same for every call. */
 const INSERTS = new Map<string, Insert>();
 
 function insert(table: string, values: Values, onConflict: string, isWhole = false): Statement {
@@ -95,7 +99,7 @@ function insert(table: string, values: Values, onConflict: string, isWhole = fal
 
 type Versioned = Values & { readonly generation: number; readonly revision: number };
 
-/** The row as a whole, unless the store has a newer one. */
+/** Writes the whole row, unless the store has a newer one. */
 function upsert(table: string, key: string, { generation, revision, ...others }: Versioned): Statement {
   const values = { [key]: others[key] ?? null, generation, revision, ...others };
   const columns = Object.keys(values).filter((column) => column !== key);
@@ -111,7 +115,7 @@ function isNewer(one: Statement, other: Statement): boolean {
   return Number(revision) > Number(otherRevision);
 }
 
-/** Of a row that is replaced several times, the newest: each says everything. */
+/** Keeps only the newest of several replacements of the same row, since each one is complete. */
 function withoutReplaced(statements: readonly Statement[]): readonly Statement[] {
   const rowOf = ([sql, key]: Statement): string | undefined =>
     INSERTS.get(sql)?.isWhole === true ? `${sql}\n${String(key)}` : undefined;
@@ -127,8 +131,11 @@ function withoutReplaced(statements: readonly Statement[]): readonly Statement[]
   });
 }
 
-/** Rows of a kind, together in the place of the first: SQLite looks at each by itself, as if it came alone. */
-function withRowsTogether(statements: readonly Statement[]): readonly Statement[] {
+/**
+ * Merges INSERTs with the same SQL into one multi-row statement at the position of the first. SQLite handles each row
+ * as if it were inserted alone.
+ */
+function mergeInserts(statements: readonly Statement[]): readonly Statement[] {
   const added = new Map<string, Statement[]>();
   for (const statement of statements) {
     const [sql] = statement;
@@ -145,11 +152,11 @@ function withRowsTogether(statements: readonly Statement[]): readonly Statement[
 }
 
 /**
- * The same with less work for each voter, as long as it is one transaction: a call begins, is offered and answered within a
- * fraction of a second.
+ * Merges the statements of one transaction into equivalent ones that cost each voter less. This pays off because a call
+ * is often opened, offered and answered within a fraction of a second.
  */
 export function combineCallStatements(statements: readonly Statement[]): readonly Statement[] {
-  return withRowsTogether(withoutReplaced(statements));
+  return mergeInserts(withoutReplaced(statements));
 }
 
 function stepStatement({ call_id, step_no, wall_ms, kind, node, detail }: StepRow): Statement {
@@ -167,7 +174,8 @@ const PLANS: Plans = {
     ...(step === undefined ? [] : [stepStatement(step)]),
   ],
   'call-step': (step) => [stepStatement(step)],
-  // The call's own row may be on its way from another node: then this one is its beginning, older than any other.
+  // The call's row may still be pending on another node. In that case insert a placeholder that any real row
+  // supersedes.
   'call-disposition': ({ callId, node, code, wallMs }) => [
     insert(
       'calls',
@@ -237,7 +245,7 @@ function isCallEntryKind(kind: string): kind is CallEntryKind {
   return Object.hasOwn(PLANS, kind);
 }
 
-/** @throws RangeError for an entry of another kind */
+/** @throws RangeError if the entry kind is unknown. */
 export function planCallStatements({ kind, data }: OutboxEntry): readonly Statement[] {
   if (!isCallEntryKind(kind)) throw new RangeError(`"${kind}" is nothing about a call`);
   const plan = PLANS[kind] as (data: object) => readonly Statement[];

@@ -1,15 +1,15 @@
-/** Places of callbacks, read out of the store. */
+/** Reads callback requests from the store. */
 import type { CallbackRecord } from './cdr-port.js';
 import type { CallbackReadPort } from './callback-read-port.js';
 import type { Row, StorePort } from '../store-port.js';
 
 export interface RqliteCallbacksOptions {
   readonly store: StorePort;
-  /** For each query. */
+  /** Timeout for each query. */
   readonly deadlineMs: number;
 }
 
-/** With the leader: a copy that lags would have somebody called twice. */
+/** Read from the leader, because a lagging replica could cause a duplicate callback. */
 const LEVEL = 'weak';
 const FIND =
   "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home = ? AND changed_wall_ms < ? " +

@@ -1,35 +1,38 @@
 /**
- * Call records that no call control looks after any more: open ones whose node has lost its disk or never came back, and old
- * ones; and ended sessions. Everything may be done twice, and by two nodes at once.
+ * Housekeeping for CDRs that no call control manages any more: old ones, and open ones whose node lost its disk or
+ * never returned. Also removes old session revocations. Every operation is idempotent and may run on two nodes at once.
  *
- * Must never: take away a record that is open, or whose recording is still there.
+ * A CDR must never be deleted while it is open or its recording still exists.
  */
 import type { Statement, StorePort } from '../store-port.js';
 
 export interface RqliteRecordUpkeepOptions {
   readonly store: StorePort;
-  /** Of this node: it notes the end. */
+  /** This node's ID, which is recorded in the closing step. */
   readonly node: string;
-  /** For each request. */
+  /** Timeout for each request. */
   readonly deadlineMs: number;
 }
 
-const FORGOTTEN = 'ended_wall_ms IS NULL AND revision > 0 AND opened_wall_ms < ?';
+const ABANDONED = 'ended_wall_ms IS NULL AND revision > 0 AND opened_wall_ms < ?';
 const NOTE_END = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
-  SELECT call_id, ?, ?, 'ended', ?, '{"reason":"notRecorded"}' FROM calls WHERE ${FORGOTTEN} ON CONFLICT DO NOTHING`;
+  SELECT call_id, ?, ?, 'ended', ?, '{"reason":"notRecorded"}' FROM calls WHERE ${ABANDONED} ON CONFLICT DO NOTHING`;
 /**
- * It lived at least until its last step; how long he waited and talked nobody knows. The revision stays: a node that comes
- * back with its journal knows better.
+ * Ends the call at the time of its last step; its wait and talk times are unknown. The revision is unchanged, so that a
+ * node that returns with its journal can still correct the row.
  */
 const END = `UPDATE calls SET end_reason = 'notRecorded', ended_wall_ms = COALESCE((SELECT MAX(wall_ms) FROM call_steps
-  WHERE call_steps.call_id = calls.call_id AND kind <> 'ended'), opened_wall_ms) WHERE ${FORGOTTEN}`;
+  WHERE call_steps.call_id = calls.call_id AND kind <> 'ended'), opened_wall_ms) WHERE ${ABANDONED}`;
 
-/** By the revision too: a machine may begin years ago after a power cut, and revisions do not go back with its clock. */
+/**
+ * Also checks the revision: after a power cut a machine's clock may restart years in the past, but revisions do not go
+ * back with it.
+ */
 const OLD = `SELECT call_id FROM calls WHERE opened_wall_ms < ? AND revision < ? AND ended_wall_ms IS NOT NULL
   AND recording IS NOT 1 ORDER BY opened_wall_ms, call_id LIMIT ?`;
-/** The calls last: the others are found by them. */
+/** `calls` comes last, because it selects the rows of the other tables. */
 const TABLES = ['call_steps', 'trigger_log', 'queue_entries', 'calls'];
-/** Nobody else writes while the store deletes them. */
+/** Kept small because a delete blocks all other writes. */
 const BATCH = 100;
 
 export class RqliteRecordUpkeep {
@@ -39,8 +42,11 @@ export class RqliteRecordUpkeep {
     this.#options = options;
   }
 
-  /** Ends the records of calls that began before and are open still. @throws what the store throws */
-  async closeForgotten(beforeWallMs: number, nowWallMs: number): Promise<void> {
+  /**
+   * Closes the CDRs of calls that started before `beforeWallMs` and are still open.
+   * @throws The store's error.
+   */
+  async closeAbandoned(beforeWallMs: number, nowWallMs: number): Promise<void> {
     const { store, node, deadlineMs } = this.#options;
     const now = Math.floor(nowWallMs);
     await store.execute(
@@ -52,7 +58,11 @@ export class RqliteRecordUpkeep {
     );
   }
 
-  /** Some of the calls that began before, the oldest first. @returns whether there may be more @throws what the store throws */
+  /**
+   * Deletes one batch of calls that started before `beforeWallMs`, oldest first.
+   * @returns Whether there may be more to delete.
+   * @throws The store's error.
+   */
   async deleteOld(beforeWallMs: number): Promise<boolean> {
     const { store, deadlineMs } = this.#options;
     const which = [beforeWallMs, beforeWallMs, BATCH];
@@ -63,8 +73,11 @@ export class RqliteRecordUpkeep {
     return old.length === BATCH;
   }
 
-  /** Sessions that were ended before; those of an account as long as there is one. @throws what the store throws */
-  async forgetRevocations(beforeWallMs: number): Promise<void> {
+  /**
+   * Deletes revocations older than `beforeWallMs`. An account's revocation is kept as long as the account exists.
+   * @throws The store's error.
+   */
+  async deleteRevocations(beforeWallMs: number): Promise<void> {
     const { store, deadlineMs } = this.#options;
     const where = 'before_wall_ms < ? AND subject NOT IN (SELECT account_id FROM accounts)';
     await store.execute([[`DELETE FROM session_revocations WHERE ${where}`, beforeWallMs]], deadlineMs);

@@ -1,13 +1,13 @@
-/** Records of calls, read out of the store. */
+/** Reads CDRs from the store. */
 import type { Backlog } from '../batching-writer.js';
-import { PLACING_STEPS } from './cdr-read-port.js';
+import { QUEUEING_STEPS } from './cdr-read-port.js';
 import type {
   CallFilter,
   CallHandlers,
   CallHistory,
-  CallRecord,
-  CallRecordCounts,
-  CallRecordReadPort,
+  Cdr,
+  CdrCounts,
+  CdrReadPort,
   RecordedStep,
   PastTrigger,
   RecordedTrigger,
@@ -15,11 +15,11 @@ import type {
 } from './cdr-read-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
 
-export interface RqliteCallRecordsOptions {
+export interface RqliteCdrsOptions {
   readonly store: StorePort;
-  /** For each query. */
+  /** Timeout for each query. */
   readonly deadlineMs: number;
-  /** Of the writer of this process. */
+  /** Returns the backlog of this process's writer. */
   readonly backlog?: () => Backlog;
 }
 
@@ -32,7 +32,7 @@ function checkLimit(limit: number): void {
 
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 
-/** A row that has only a disposition is none yet. */
+/** Excludes placeholder rows that hold only a disposition. */
 const IS_CALL: Condition = ['revision > 0'];
 
 function conditionsOf(filter: CallFilter): readonly Condition[] {
@@ -55,22 +55,25 @@ function containing(number: string): Condition {
   return ['(instr(caller, ?) > 0 OR instr(dialled, ?) > 0)', number, number];
 }
 
-/** Also one that it has had: whoever waited long was sent on. */
+/** Also matches calls that the department had earlier, since a call that waits too long overflows to another. */
 function ofDepartment(department: string | null): Condition {
   if (department === null) return ['department IS NULL'];
-  const kinds = PLACING_STEPS.map((kind) => `'${kind}'`).join(', ');
+  const kinds = QUEUEING_STEPS.map((kind) => `'${kind}'`).join(', ');
   const hadIt =
     `SELECT 1 FROM call_steps WHERE call_id = calls.call_id AND kind IN (${kinds}) ` +
     "AND json_extract(detail, '$.department') = ?";
   return [`(department = ? OR EXISTS (${hadIt}))`, department, department];
 }
 
-function handledBy({ callTakers, seats }: CallHandlers): Condition {
-  const sql = ['call_taker', 'seat'].map((column) => `${column} IN (SELECT value FROM json_each(?))`);
-  return [`(${sql.join(' OR ')})`, JSON.stringify(callTakers), JSON.stringify(seats)];
+function handledBy({ agents, seats }: CallHandlers): Condition {
+  const sql = ['agent', 'seat'].map((column) => `${column} IN (SELECT value FROM json_each(?))`);
+  return [`(${sql.join(' OR ')})`, JSON.stringify(agents), JSON.stringify(seats)];
 }
 
-/** Pure. @throws RangeError for a limit that is out of bounds */
+/**
+ * Builds the query for a call search. Pure.
+ * @throws RangeError if the limit is out of range.
+ */
 export function planFindCalls(filter: CallFilter): Statement {
   const { limit } = filter;
   checkLimit(limit);
@@ -81,7 +84,10 @@ export function planFindCalls(filter: CallFilter): Statement {
   return [`SELECT * FROM calls WHERE ${where} ${order}`, ...parameters, limit];
 }
 
-/** Pure. @throws RangeError for a limit that is out of bounds */
+/**
+ * Builds the query for a trigger search. Pure.
+ * @throws RangeError if the limit is out of range.
+ */
 export function planFindTriggers({ fromWallMs, toWallMs, before, limit }: TriggerFilter): Statement {
   checkLimit(limit);
   const columns = 'trigger_log.*, calls.dialled, calls.caller, calls.opened_wall_ms';
@@ -101,7 +107,7 @@ const text = (value: unknown): string => (typeof value === 'string' ? value : ''
 const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 const numberOrNull = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 
-function callOf(row: Row): CallRecord {
+function callOf(row: Row): Cdr {
   return {
     callId: text(row['call_id']),
     node: text(row['node']),
@@ -118,7 +124,7 @@ function callOf(row: Row): CallRecord {
     waitedMs: numberOrNull(row['waited_ms']),
     talkedMs: numberOrNull(row['talked_ms']),
     seat: textOrNull(row['seat']),
-    callTaker: textOrNull(row['call_taker']),
+    agent: textOrNull(row['agent']),
     endReason: textOrNull(row['end_reason']),
     mos: numberOrNull(row['mos']),
     recording: row['recording'] === null ? null : row['recording'] === 1,
@@ -157,14 +163,14 @@ const COUNTS =
   'SELECT (SELECT COUNT(*) FROM calls WHERE ended_wall_ms IS NULL AND revision > 0) AS open_calls, ' +
   "(SELECT COUNT(*) FROM queue_entries WHERE state = 'waiting') AS callbacks_waiting";
 
-export class RqliteCallRecords implements CallRecordReadPort {
-  readonly #options: RqliteCallRecordsOptions;
+export class RqliteCdrs implements CdrReadPort {
+  readonly #options: RqliteCdrsOptions;
 
-  constructor(options: RqliteCallRecordsOptions) {
+  constructor(options: RqliteCdrsOptions) {
     this.#options = options;
   }
 
-  async findCalls(filter: CallFilter): Promise<readonly CallRecord[]> {
+  async findCalls(filter: CallFilter): Promise<readonly Cdr[]> {
     return (await this.#query(planFindCalls(filter))).map(callOf);
   }
 
@@ -187,7 +193,7 @@ export class RqliteCallRecords implements CallRecordReadPort {
     }));
   }
 
-  async counts(): Promise<CallRecordCounts> {
+  async counts(): Promise<CdrCounts> {
     const [row] = await this.#query([COUNTS]);
     return {
       openCalls: Number(row?.['open_calls'] ?? 0),

@@ -1,65 +1,74 @@
-/** Documents that people change while the site runs (routing rules), in all their versions, one of each kind active. */
+/** Versioned configs that can be changed at run time, such as the routing rules. One version of each kind is active. */
 
-export interface DocumentVersion {
+export interface ConfigVersion {
   readonly kind: string;
-  /** 1, 2, 3 ... within its kind. */
+  /** Sequential within its kind, starting at 1. */
   readonly version: number;
-  /** Of `json`, in hexadecimal. */
+  /** SHA-256 of `json`, in hexadecimal. */
   readonly sha256: string;
   readonly createdBy: string;
   readonly createdWallMs: number;
   readonly isActive: boolean;
   readonly activatedBy: string | null;
-  /** The last time. */
+  /** Time of the most recent activation. */
   readonly activatedWallMs: number | null;
-  /** Somebody went back from it, and nobody has activated it since: nobody comes back to it by going back. */
+  /** This version was rolled back and has not been activated since. Later rollbacks skip it. */
   readonly isRolledBack: boolean;
 }
 
-export interface StoredDocument extends DocumentVersion {
+export interface StoredConfig extends ConfigVersion {
   readonly json: string;
 }
 
-/** Each throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED; after the first three the same may be asked again. */
-export interface ConfigurationDocumentsPort {
+/**
+ * Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
+ * retry.
+ */
+export interface ConfigVersionsPort {
   /**
-   * A new version, not active yet; the same text again is the version that it was. Whether it is right was checked before.
+   * Adds an inactive version. If the same text is already stored, returns that version. The config must have been
+   * validated.
    */
-  add(kind: string, json: string, createdBy: string): Promise<DocumentVersion>;
-  /** The first version, which is active at once; nothing happens when there is any already. */
+  add(kind: string, json: string, createdBy: string): Promise<ConfigVersion>;
+  /** Adds and activates the first version. Does nothing if a version already exists. */
   addFirst(kind: string, json: string, createdBy: string): Promise<void>;
   /**
-   * @param insteadOf what is active as far as somebody knows, 0 for none: when another one is, nothing happens, and the
-   * answer is not active. Undefined: whatever is active
+   * Activates a version.
+   * @param insteadOf The version expected to be active, or 0 for none. If another one is active, nothing changes and
+   *   the result is inactive. Undefined activates unconditionally.
    * @throws STORE_NO_SUCH_DOCUMENT
    */
-  activate(kind: string, version: number, activatedBy: string, insteadOf?: number): Promise<DocumentVersion>;
+  activate(kind: string, version: number, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
   /**
-   * Makes a new version out of the active one and activates it; when somebody else was quicker, out of his. For documents
-   * that people change piece by piece: the last versions are kept, not all.
-   * @param change of the text that is active, undefined for none; called again when it has to be. What it throws is thrown
+   * Derives a new version from the active one and activates it, starting again if a concurrent change wins. Intended
+   * for configs that are edited in small steps; only recent versions are kept.
+   * @param change Maps the active text (undefined if there is none) to the new text. It may be called more than once,
+   *   and its errors propagate.
    * @throws STORE_CONTENDED
    */
   change(
     kind: string,
     change: (json: string | undefined) => string | Promise<string>,
     changedBy: string,
-  ): Promise<DocumentVersion>;
+  ): Promise<ConfigVersion>;
   /**
-   * Activates the version that was active before this one, and was not itself gone back from.
-   * @param insteadOf as for `activate`
-   * @throws STORE_NO_SUCH_DOCUMENT when there was none
+   * Activates the most recently active earlier version that was not itself rolled back.
+   * @param insteadOf As for `activate`.
+   * @throws STORE_NO_SUCH_DOCUMENT if there is no such version.
    */
-  rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<DocumentVersion>;
+  rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
   /**
-   * This node's own copy, there without a leader. It may be days old: a store that has just started gives back its last
-   * snapshot until it has a leader.
+   * Reads the active version from the local replica, which works without a leader. The result may be days old, because
+   * a store that has just started serves its last snapshot until it has a leader.
    */
-  findActive(kind: string): Promise<StoredDocument | undefined>;
-  /** Proven to be current; not there without a leader. */
-  findActiveAtLeader(kind: string): Promise<StoredDocument | undefined>;
-  /** As the leader has it, or else this node's own copy; the list as well. @throws STORE_NO_SUCH_DOCUMENT */
-  getVersion(kind: string, version: number): Promise<StoredDocument>;
-  /** The latest first. */
-  list(kind: string): Promise<readonly DocumentVersion[]>;
+  findActive(kind: string): Promise<StoredConfig | undefined>;
+  /** Reads the active version with strong consistency. Needs a leader. */
+  findActiveAtLeader(kind: string): Promise<StoredConfig | undefined>;
+  /**
+   * Reads a version from the leader, falling back to the local replica. `list` does the same.
+   * @throws STORE_NO_SUCH_DOCUMENT
+   */
+  getVersion(kind: string, version: number): Promise<StoredConfig>;
+  /** Lists the versions, newest first. */
+  list(kind: string): Promise<readonly ConfigVersion[]>;
 }

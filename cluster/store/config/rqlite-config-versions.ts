@@ -1,16 +1,16 @@
-/** Versions of configuration documents in the store. Every write may be sent twice. */
+/** Stores versioned configs in rqlite. Every write is idempotent. */
 import { createHash } from 'node:crypto';
 import type { Clock } from '../../base/clock.js';
 import { isOperatingError } from '../../base/errors.js';
 import { clusterErrors } from '../../errors.js';
-import type { ConfigurationDocumentsPort, DocumentVersion, StoredDocument } from './config-versions-port.js';
-import { sitOutElection } from '../sit-out-election.js';
+import type { ConfigVersionsPort, ConfigVersion, StoredConfig } from './config-versions-port.js';
+import { retryDuringElection } from '../retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
 
-export interface RqliteConfigurationDocumentsOptions {
+export interface RqliteConfigVersionsOptions {
   readonly store: StorePort;
   readonly clock: Clock;
-  /** For each request. */
+  /** Timeout for each request. */
   readonly deadlineMs: number;
 }
 
@@ -20,18 +20,18 @@ const ADD = `INSERT INTO configuration_documents (kind, version, sha256, json, c
 const ADD_FIRST = `INSERT INTO configuration_documents
   (kind, version, sha256, json, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms)
   SELECT ?, 1, ?, ?, ?, ?, 1, ?, ? WHERE NOT EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ?)`;
-/** Only when there is something to activate instead. */
+/** Deactivates the current version only if the new one exists. */
 const DEACTIVATE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND is_active = 1 AND version <> ?
   AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
 const ACTIVATE = `UPDATE configuration_documents
   SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
   WHERE kind = ? AND version = ? AND is_active = 0`;
-/** The two of them do nothing when another version than the one that was read is active by now. */
+/** This statement and the next do nothing if the active version has changed since it was read. */
 const DEACTIVATE_ONE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND version = ? AND version <> ?
   AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
 const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
   (SELECT 1 FROM configuration_documents WHERE kind = ? AND is_active = 1)`;
-const FORGET = 'DELETE FROM configuration_documents WHERE kind = ? AND version < ? AND is_active = 0';
+const PRUNE = 'DELETE FROM configuration_documents WHERE kind = ? AND version < ? AND is_active = 0';
 const ACTIVE = 'SELECT * FROM configuration_documents WHERE kind = ? AND is_active = 1';
 const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM configuration_documents WHERE is_active = 1`;
 const PREVIOUS = `SELECT version FROM configuration_documents
@@ -42,11 +42,11 @@ const NOTE_ROLLED_BACK = `UPDATE configuration_documents SET rolled_back_wall_ms
   AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ? AND is_active = 1)`;
 const BY_VERSION = 'SELECT * FROM configuration_documents WHERE kind = ? AND version = ?';
 
-/** Two people who press at one moment need two. */
+/** Two simultaneous changes need two attempts. */
 const CHANGE_TRIES = 5;
 const CHANGES_KEPT = 50;
 
-function versionOf(row: Row): DocumentVersion {
+function versionOf(row: Row): ConfigVersion {
   const { kind, version, sha256, created_by, created_wall_ms } = row;
   const { is_active, activated_by, activated_wall_ms, rolled_back_wall_ms } = row;
   return {
@@ -62,25 +62,25 @@ function versionOf(row: Row): DocumentVersion {
   };
 }
 
-function documentOf(row: Row): StoredDocument {
+function documentOf(row: Row): StoredConfig {
   return { ...versionOf(row), json: String(row['json']) };
 }
 
-function isSameActivation(known: DocumentVersion, { version, sha256, activated_wall_ms }: Row): boolean {
+function isSameActivation(known: ConfigVersion, { version, sha256, activated_wall_ms }: Row): boolean {
   return known.version === version && known.sha256 === sha256 && known.activatedWallMs === activated_wall_ms;
 }
 
-export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort {
-  readonly #options: RqliteConfigurationDocumentsOptions;
-  /** By kind: what `findActive` has read last. */
-  readonly #lastRead = new Map<string, StoredDocument | undefined>();
+export class RqliteConfigVersions implements ConfigVersionsPort {
+  readonly #options: RqliteConfigVersionsOptions;
+  /** The last result of `findActive`, by kind. */
+  readonly #lastRead = new Map<string, StoredConfig | undefined>();
   #allActive: Promise<readonly Row[]> | undefined;
 
-  constructor(options: RqliteConfigurationDocumentsOptions) {
+  constructor(options: RqliteConfigVersionsOptions) {
     this.#options = options;
   }
 
-  async add(kind: string, json: string, createdBy: string): Promise<DocumentVersion> {
+  async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
     const sha256 = sha256Of(json);
     await this.#execute([[ADD, kind, sha256, json, createdBy, this.#wallMs(), kind]]);
     const find = 'SELECT * FROM configuration_documents WHERE kind = ? AND sha256 = ?';
@@ -100,14 +100,14 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     version: number,
     activatedBy: string,
     insteadOf?: number,
-  ): Promise<DocumentVersion> {
+  ): Promise<ConfigVersion> {
     await this.#execute(
       insteadOf === undefined
         ? [
             [DEACTIVATE, kind, version, kind, version],
             [ACTIVATE, activatedBy, this.#wallMs(), kind, version],
           ]
-        : this.#planInsteadOf(kind, insteadOf, version, activatedBy),
+        : this.#planCompareAndSwap(kind, insteadOf, version, activatedBy),
     );
     return versionOf(await this.#getRow(kind, version));
   }
@@ -116,14 +116,14 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     kind: string,
     change: (json: string | undefined) => string | Promise<string>,
     changedBy: string,
-  ): Promise<DocumentVersion> {
+  ): Promise<ConfigVersion> {
     for (let tries = 0; tries < CHANGE_TRIES; tries += 1) {
       const [row] = await this.#queryLeader([ACTIVE, kind]);
       const before = row === undefined ? undefined : documentOf(row);
       const { version } = await this.add(kind, await change(before?.json), changedBy);
       await this.#execute([
-        ...this.#planInsteadOf(kind, before?.version ?? 0, version, changedBy),
-        [FORGET, kind, version - CHANGES_KEPT],
+        ...this.#planCompareAndSwap(kind, before?.version ?? 0, version, changedBy),
+        [PRUNE, kind, version - CHANGES_KEPT],
       ]);
       const changed = versionOf(await this.#getRow(kind, version));
       if (changed.isActive) return changed;
@@ -131,23 +131,26 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     throw clusterErrors.STORE_CONTENDED({ kind });
   }
 
-  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<DocumentVersion> {
+  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
     const [active] = await this.#queryLeader([ACTIVE, kind]);
     const left = Number(active?.['version'] ?? 0);
     if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
     const [row] = await this.#queryLeader([PREVIOUS, kind]);
     if (row === undefined) throw noSuchDocument(kind, 'that was active before');
     const version = Number(row['version']);
-    // At once: a second person who presses now would get back what is left here.
+    // Use one transaction, or a concurrent rollback could return to the version that is being left.
     await this.#execute([
-      ...this.#planInsteadOf(kind, left, version, activatedBy),
+      ...this.#planCompareAndSwap(kind, left, version, activatedBy),
       [NOTE_ROLLED_BACK, this.#wallMs(), kind, left, kind, version],
     ]);
     return versionOf(await this.#getRow(kind, version));
   }
 
-  /** Asked each second for each kind: those who ask together share one short question, and a text is read when it is new. */
-  async findActive(kind: string): Promise<StoredDocument | undefined> {
+  /**
+   * Polled every second for each kind. Concurrent requests share one small query, and the text is read only when the
+   * active version has changed.
+   */
+  async findActive(kind: string): Promise<StoredConfig | undefined> {
     this.#allActive ??= this.#query([ALL_ACTIVE], 'none').finally(() => {
       this.#allActive = undefined;
     });
@@ -160,29 +163,32 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     return read;
   }
 
-  /** Through the log: a leader that has just been elected may not have read all of it yet. */
-  findActiveAtLeader(kind: string): Promise<StoredDocument | undefined> {
+  /** Reads through the Raft log, because a newly elected leader may not have applied all of it yet. */
+  findActiveAtLeader(kind: string): Promise<StoredConfig | undefined> {
     return this.#findActive(kind, 'strong');
   }
 
-  async getVersion(kind: string, version: number): Promise<StoredDocument> {
+  async getVersion(kind: string, version: number): Promise<StoredConfig> {
     const [row] = await this.#queryFresh([BY_VERSION, kind, version]);
     if (row === undefined) throw noSuchDocument(kind, String(version));
     return documentOf(row);
   }
 
-  async list(kind: string): Promise<readonly DocumentVersion[]> {
+  async list(kind: string): Promise<readonly ConfigVersion[]> {
     const sql = 'SELECT * FROM configuration_documents WHERE kind = ? ORDER BY version DESC';
     return (await this.#queryFresh([sql, kind])).map(versionOf);
   }
 
-  async #findActive(kind: string, level: ReadLevel): Promise<StoredDocument | undefined> {
+  async #findActive(kind: string, level: ReadLevel): Promise<StoredConfig | undefined> {
     const [row] = await this.#query([ACTIVE, kind], level);
     return row === undefined ? undefined : documentOf(row);
   }
 
-  /** In one transaction, at the leader: of two people who have seen the same version one is refused, whatever node he is at. */
-  #planInsteadOf(kind: string, before: number, version: number, by: string): readonly Statement[] {
+  /**
+   * Plans a compare-and-swap in one transaction at the leader. If two users saw the same version, one of them is
+   * rejected, whichever nodes they use.
+   */
+  #planCompareAndSwap(kind: string, before: number, version: number, by: string): readonly Statement[] {
     return [
       [DEACTIVATE_ONE, kind, before, version, kind, version],
       [ACTIVATE_IF_NONE, by, this.#wallMs(), kind, version, kind],
@@ -195,7 +201,7 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
     return row;
   }
 
-  /** As the leader has it, so that whoever has just changed something sees it; else this node's own copy. */
+  /** Reads from the leader so that a user sees a change just made. Falls back to the local replica. */
   async #queryFresh(statement: Statement): Promise<readonly Row[]> {
     try {
       return await this.#query(statement, 'weak');
@@ -207,12 +213,12 @@ export class RqliteConfigurationDocuments implements ConfigurationDocumentsPort 
 
   #execute(statements: readonly Statement[]): Promise<void> {
     const { store, clock, deadlineMs } = this.#options;
-    return sitOutElection(clock, () => store.execute(statements, deadlineMs));
+    return retryDuringElection(clock, () => store.execute(statements, deadlineMs));
   }
 
-  /** By whoever is about to change something, or has just done it. */
+  /** Reads from the leader, retrying during an election. Used just before and after a write. */
   #queryLeader(statement: Statement): Promise<readonly Row[]> {
-    return sitOutElection(this.#options.clock, () => this.#query(statement, 'weak'));
+    return retryDuringElection(this.#options.clock, () => this.#query(statement, 'weak'));
   }
 
   #query(statement: Statement, level: ReadLevel): Promise<readonly Row[]> {

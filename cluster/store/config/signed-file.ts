@@ -1,7 +1,7 @@
 /**
- * What this node has accepted last, as a file that it can start from when no store is there (continuity rule 21). Signed
- * with a key that never leaves the node (Ed25519, RFC 8032): a file that was half written, restored from elsewhere or
- * edited is not believed.
+ * A signed file with the data that this node last accepted, from which it can start when the store is unavailable
+ * (continuity rule 21). The signing key never leaves the node (Ed25519, RFC 8032), so a file that is truncated, edited
+ * or restored from elsewhere is rejected.
  *
  *     { "signature": "<base64>", "content": "<JSON text>" }
  */
@@ -25,7 +25,10 @@ export class SignedFile {
     this.#key = key;
   }
 
-  /** Makes the key when there is none. @throws the system's error when the disk is ill */
+  /**
+   * Opens the file, generating the key if it is missing.
+   * @throws The file system error.
+   */
   static async open(path: string, keyPath: string): Promise<SignedFile> {
     await mkdir(dirname(path), { recursive: true });
     try {
@@ -34,11 +37,14 @@ export class SignedFile {
       if (!isMissing(error)) throw error;
     }
     const { privateKey } = generateKeyPairSync('ed25519');
-    await writeWhole(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
+    await writeAtomically(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
     return new SignedFile(path, privateKey);
   }
 
-  /** @returns undefined when there is no file @throws RangeError for one that this node has not signed */
+  /**
+   * @returns The content, or undefined if the file does not exist.
+   * @throws RangeError if this node did not sign the file.
+   */
   async read(): Promise<unknown> {
     let text: string;
     try {
@@ -58,11 +64,11 @@ export class SignedFile {
     return JSON.parse(content) as unknown;
   }
 
-  /** Either the file from before is there after it, or this one. */
+  /** Replaces the file atomically. */
   async write(value: unknown): Promise<void> {
     const content = JSON.stringify(value);
     const signature = sign(null, Buffer.from(content), this.#key).toString('base64');
-    await writeWhole(this.#path, JSON.stringify({ signature, content }));
+    await writeAtomically(this.#path, JSON.stringify({ signature, content }));
   }
 }
 
@@ -83,7 +89,7 @@ function readEnvelope(text: string): { readonly signature: string; readonly cont
   return { signature, content };
 }
 
-async function writeWhole(path: string, text: string): Promise<void> {
+async function writeAtomically(path: string, text: string): Promise<void> {
   const fresh = `${path}.new`;
   const file = await open(fresh, 'w', 0o600);
   try {

@@ -1,6 +1,6 @@
 /**
- * Who may use the panel, as all nodes know it. What is read is this node's own copy, however old: there without a leader.
- * Times are ms of the wall clock.
+ * Panel accounts and related data, shared by all nodes. Reads use the local replica, so they may be stale but work
+ * without a leader. Times are wall-clock milliseconds.
  */
 
 export interface PasskeyRecord {
@@ -12,49 +12,54 @@ export interface PasskeyRecord {
   readonly addedWallMs: number;
 }
 
-/** Where the house keeps the account; its rights are those of its groups there, seen at each login. */
+/**
+ * The enterprise directory that holds the account. Its permissions come from its groups there, which are read at each
+ * login.
+ */
 export interface AccountOrigin {
   readonly from: 'ldap' | 'oidc';
-  /** What it is there for ever, whatever it is called. */
+  /** The account's permanent ID in that directory, independent of its name. */
   readonly subject: string;
 }
 
 export interface AccountRecord {
   readonly accountId: string;
-  /** In lower case; no two accounts have the same. */
+  /** Unique and in lower case. */
   readonly name: string;
   readonly displayName: string;
   readonly roles: readonly string[];
-  /** Of call-takers and supervisors: whose callers and records they see. */
+  /** For agents and supervisors: the departments whose callers and CDRs they can see. */
   readonly departments: readonly string[];
-  /** PHC string. Undefined: the house knows the password, or another proof. */
+  /**
+   * A PHC string. Undefined if the enterprise directory checks the password, or the account uses another credential.
+   */
   readonly passwordHash?: string;
-  /** Somebody else has chosen the password: its owner does nothing here before he has chosen another. */
+  /** The password was set by another person. The owner must change it before doing anything else. */
   readonly isPasswordGiven?: boolean;
-  /** Undefined: a local account. */
+  /** Undefined for a local account. */
   readonly origin?: AccountOrigin;
-  /** In base 32; undefined: not enrolled yet. */
+  /** In base 32. Undefined until the user has enrolled. */
   readonly totpKey?: string;
   readonly passkeys: readonly PasskeyRecord[];
-  /** Of a program: SHA-256 of its key, in hexadecimal. */
+  /** For an API account: the SHA-256 of its API key, in hexadecimal. */
   readonly keyHash?: string | undefined;
   readonly isDisabled: boolean;
-  /** 1, 2, 3 ... with each change. */
+  /** Starts at 1 and is incremented by each change. */
   readonly revision: number;
   readonly changedBy: string;
   readonly changedWallMs: number;
 }
 
-/** How the panels of the nodes know each other. */
+/** The keys by which the panels of different nodes authenticate each other. */
 export interface PanelNodeRecord {
   readonly nodeId: string;
-  /** SPKI, PEM: what the node's session tokens are verified with. */
+  /** Public key that verifies the node's session tokens (SPKI, PEM). */
   readonly tokenKey: string;
-  /** PEM: what its TLS is verified with. */
+  /** Certificate that verifies the node's TLS connections (PEM). */
   readonly certificate: string;
 }
 
-/** Tokens of the session, or of all sessions of the account, that were issued before. */
+/** Revokes the tokens of one session, or of all sessions of an account, that were issued before `beforeWallMs`. */
 export interface Revocation {
   readonly subject: string;
   readonly beforeWallMs: number;
@@ -62,10 +67,10 @@ export interface Revocation {
 
 export interface ApprovalRecord {
   readonly approvalId: string;
-  /** Larger replaces smaller. */
+  /** A higher revision replaces a lower one. */
   readonly revision: number;
   readonly kind: string;
-  /** For people. */
+  /** Human-readable description. */
   readonly sentence: string;
   readonly reason: string;
   readonly details: Readonly<Record<string, string>>;
@@ -82,53 +87,64 @@ export interface AuditEntry {
   readonly entryId: string;
   readonly node: string;
   readonly wallMs: number;
-  /** Account id, or empty for nobody. */
+  /** An account ID, or empty if no account was involved. */
   readonly actor: string;
-  /** A stable word: login, logout, accountAdded ... */
+  /** A stable identifier, such as login, logout or accountAdded. */
   readonly action: string;
-  /** What it was done to. */
+  /** The target of the action. */
   readonly subject: string;
   readonly outcome: 'done' | 'refused' | 'failed';
   readonly detail: Readonly<Record<string, string>>;
 }
 
-export interface IdentityCopy {
+export interface IdentitySnapshot {
   readonly accounts: readonly AccountRecord[];
   readonly nodes: readonly PanelNodeRecord[];
   readonly revocations: readonly Revocation[];
   readonly approvals: readonly ApprovalRecord[];
 }
 
-/** Older ones are left out. */
-export interface CopySince {
-  /** Of sessions; those of whole accounts are few, and all are read. */
+/** Cut-off times. Older records are omitted. */
+export interface SnapshotSince {
+  /** Applies to session revocations. Account revocations are few and are always read. */
   readonly revokedWallMs: number;
-  /** Of approvals. */
+  /** Applies to approvals. */
   readonly requestedWallMs: number;
 }
 
-/** The last entry of the page before: another one may be of the same millisecond. */
-export type AuditPlace = Pick<AuditEntry, 'wallMs' | 'entryId'>;
+/**
+ * Pagination cursor: the last entry of the previous page. It includes the ID because entries can share a millisecond.
+ */
+export type AuditCursor = Pick<AuditEntry, 'wallMs' | 'entryId'>;
 
-/** Each throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED; after the first three the same may be asked again. */
+/**
+ * Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
+ * retry.
+ */
 export interface IdentityPort {
-  readCopy(since: CopySince): Promise<IdentityCopy>;
-  /** As the leader has it, which this node's copy may not have yet. */
+  readSnapshot(since: SnapshotSince): Promise<IdentitySnapshot>;
+  /** Reads an account from the leader, since the local replica may lag. */
   findAccount(accountId: string): Promise<AccountRecord | undefined>;
-  /** The very first account of the site. @returns false when there is one already */
+  /**
+   * Adds the first account of the site.
+   * @returns False if an account already exists.
+   */
   addFirst(account: AccountRecord): Promise<boolean>;
-  /** @returns false when the name is taken */
+  /** @returns False if the name is taken. */
   add(account: AccountRecord): Promise<boolean>;
-  /** Of the revision before. @returns false when somebody else has changed it meanwhile */
+  /**
+   * Replaces the preceding revision of an account.
+   * @returns False if the account was changed concurrently.
+   */
   replace(account: AccountRecord): Promise<boolean>;
   putNode(node: PanelNodeRecord): Promise<void>;
-  /** By when they were asked for, the latest first. */
+  /** Returns approvals by request time, newest first. */
   findApprovals(beforeWallMs: number, limit: number): Promise<readonly ApprovalRecord[]>;
-  /** The latest first. */
-  findAudit(before: AuditPlace, limit: number): Promise<readonly AuditEntry[]>;
+  /** Returns audit entries, newest first. */
+  findAudit(before: AuditCursor, limit: number): Promise<readonly AuditEntry[]>;
 }
 
-/** What is written without waiting: this node's disk has it first, the store later (continuity rule 20). */
+/** Non-blocking writes, which go to this node's disk first and to the store later (continuity rule 20). */
 export interface IdentityJournalPort {
   audit(entry: AuditEntry): void;
   revoke(revocation: Revocation): void;

@@ -1,4 +1,4 @@
-/** What people do at the panel of this node, by way of its journal: on this node's disk first, in the store later. */
+/** Writes panel activity through this node's outbox: to the local disk first, and to the store later. */
 import type { ApprovalRecord, AuditEntry, IdentityJournalPort, Revocation } from './identity-port.js';
 import type { OutboxPort } from '../outbox-port.js';
 import type { PanelEntries } from './plan-panel-statements.js';

@@ -1,14 +1,14 @@
 /**
- * What is written into the store about people's work at the panel, out of the node's journal. Pure. Each statement may
- * come twice, or late: an audit entry is written once, a revocation only grows, an approval is replaced by a later
- * revision only, so that a decision is never undone by its own request. Of two decisions of one revision a refusal stays:
- * "refused" and "withdrawn" come after "approved" in the alphabet.
+ * Converts panel entries of the outbox to SQL. Pure. A statement may arrive twice or late. An audit entry is therefore
+ * inserted once, a revocation time only increases, and an approval is replaced only by a later revision, so a request
+ * never undoes its own decision. Between two decisions of the same revision the negative one wins, because "refused"
+ * and "withdrawn" sort after "approved".
  */
 import type { ApprovalRecord, AuditEntry, Revocation } from './identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import type { Statement } from '../store-port.js';
 
-/** Journals outlive an upgrade: add kinds and fields, never change one. */
+/** Journals outlive an upgrade, so add kinds and fields but never change existing ones. */
 export interface PanelEntries {
   readonly audit: AuditEntry;
   readonly revocation: Revocation;
@@ -63,7 +63,7 @@ function isPanelKind(kind: string): kind is keyof PanelEntries {
   return Object.hasOwn(PLANS, kind);
 }
 
-/** @throws RangeError for an entry of another kind */
+/** @throws RangeError if the entry kind is unknown. */
 export function planPanelStatements({ kind, data }: OutboxEntry): readonly Statement[] {
   if (!isPanelKind(kind)) throw new RangeError(`"${kind}" is nothing about the panel`);
   const plan = PLANS[kind] as (data: object) => readonly Statement[];

@@ -1,26 +1,26 @@
-/** Accounts, the panels of the nodes, revocations, approvals and audit entries in the store. */
+/** Stores accounts, the panels' node keys, revocations, approvals and audit entries in rqlite. */
 import type { Clock } from '../../base/clock.js';
 import type {
   AccountRecord,
   ApprovalRecord,
   AuditEntry,
-  AuditPlace,
-  CopySince,
-  IdentityCopy,
+  AuditCursor,
+  SnapshotSince,
+  IdentitySnapshot,
   IdentityPort,
   PanelNodeRecord,
 } from './identity-port.js';
-import { sitOutElection } from '../sit-out-election.js';
+import { retryDuringElection } from '../retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
 
 export interface RqliteIdentityOptions {
   readonly store: StorePort;
   readonly clock: Clock;
-  /** For each request. */
+  /** Timeout for each request. */
   readonly deadlineMs: number;
 }
 
-/** A document as JSON, because all of it is read at once and nothing is searched for but the name. */
+/** An account is stored as JSON, because it is always read whole and is searched only by name. */
 const ADD = 'INSERT INTO accounts (account_id, name, revision, json)';
 const CONFLICT = 'ON CONFLICT DO NOTHING';
 const REVOKED = `SELECT * FROM session_revocations
@@ -48,7 +48,7 @@ export class RqliteIdentity implements IdentityPort {
     this.#options = options;
   }
 
-  async readCopy({ revokedWallMs, requestedWallMs }: CopySince): Promise<IdentityCopy> {
+  async readSnapshot({ revokedWallMs, requestedWallMs }: SnapshotSince): Promise<IdentitySnapshot> {
     const [accounts, nodes, revocations, approvals] = await Promise.all([
       this.#query(['SELECT json FROM accounts ORDER BY name'], 'none'),
       this.#query(['SELECT node_id, token_key, certificate FROM panel_nodes'], 'none'),
@@ -112,22 +112,25 @@ export class RqliteIdentity implements IdentityPort {
     return rows.map((row) => JSON.parse(textOf(row['json'])) as ApprovalRecord);
   }
 
-  async findAudit({ wallMs, entryId }: AuditPlace, limit: number): Promise<readonly AuditEntry[]> {
+  async findAudit({ wallMs, entryId }: AuditCursor, limit: number): Promise<readonly AuditEntry[]> {
     const sql = `SELECT * FROM panel_audit WHERE (wall_ms, entry_id) < (?, ?)
       ORDER BY wall_ms DESC, entry_id DESC LIMIT ?`;
     return (await this.#query([sql, wallMs, entryId, limit], 'none')).map(auditOf);
   }
 
-  /** The answer to a write does not say what it did, and the write may have been repeated: what counts is what is there. */
+  /**
+   * Checks whether a write took effect by reading the account back. The write's response does not show this, and the
+   * write may have been retried.
+   */
   async #has(account: AccountRecord): Promise<boolean> {
     const statement: Statement = ['SELECT json FROM accounts WHERE account_id = ?', account.accountId];
-    const [row] = await sitOutElection(this.#options.clock, () => this.#query(statement, 'weak'));
+    const [row] = await retryDuringElection(this.#options.clock, () => this.#query(statement, 'weak'));
     return row?.['json'] === JSON.stringify(account);
   }
 
   #execute(statements: readonly Statement[]): Promise<void> {
     const { store, clock, deadlineMs } = this.#options;
-    return sitOutElection(clock, () => store.execute(statements, deadlineMs));
+    return retryDuringElection(clock, () => store.execute(statements, deadlineMs));
   }
 
   #query(statement: Statement, level: ReadLevel): Promise<readonly Row[]> {

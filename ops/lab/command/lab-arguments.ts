@@ -1,4 +1,4 @@
-/** The commands to a box that is running: their words, and what is asked of the process that started it. Pure. */
+/** Defines the commands for a running lab site and parses them into requests to its owner process. Pure. */
 import type { RpcParams } from '../../../cluster/base/local-rpc.js';
 import type { Cut } from '../network-commands.js';
 import {
@@ -6,11 +6,11 @@ import {
   boxOption,
   choiceOption,
   numberOption,
-  parseWords,
+  parseCommandLine,
   textOption,
   type OptionTypes,
   type OptionValues,
-} from './parse-words.js';
+} from './parse-command-line.js';
 
 export interface LabRequest {
   readonly command: CommandName;
@@ -21,21 +21,21 @@ export interface LabRequest {
 }
 
 interface CommandShape {
-  /** Words after the command, in order; all are needed. */
+  /** Positional arguments in order. All are required. */
   readonly words: readonly string[];
   readonly options: OptionTypes;
-  /** As it is shown in the usage. */
+  /** The options as shown in the usage text. */
   readonly optionsShown: string;
   readonly help: readonly string[];
   readonly parse?: (values: OptionValues) => RpcParams;
   readonly deadlineMs?: (params: RpcParams) => number;
 }
 
-/** A longer one is not a pause any more but a dead node. */
+/** A longer freeze is no longer a stall but a node failure. */
 const FREEZE_MS_MAX = 60_000;
 const FREEZE_MS = 2000;
 const DEADLINE_MS = 15_000;
-/** Boot of a node, then up to ten seconds for the addresses to settle, twice. */
+/** Covers the node's boot plus up to ten seconds for each of two addresses to settle. */
 const POWER_ON_DEADLINE_MS = 60_000;
 
 export const CUT_KINDS = ['vrrp', 'redis', 'raft', 'sip', 'rtp'] as const satisfies readonly Cut['only'][];
@@ -146,7 +146,7 @@ function usageOf(name: CommandName): string {
   return [name, ...words, optionsShown].filter(Boolean).join(' ');
 }
 
-/** Everything that `--help` says. */
+/** Returns the `--help` text. */
 export function labHelp(): string {
   const lines = COMMAND_NAMES.flatMap((name) => [
     `  ${usageOf(name)}`,
@@ -168,7 +168,7 @@ function isCommandName(name: string): name is CommandName {
   return Object.hasOwn(COMMANDS, name);
 }
 
-function nameWords(name: CommandName, positionals: readonly string[], usage: string): RpcParams {
+function namePositionals(name: CommandName, positionals: readonly string[], usage: string): RpcParams {
   const { words } = COMMANDS[name];
   const missing = words[positionals.length];
   if (missing !== undefined) throw badArgument(missing, 'it is missing', `Usage: ${usage}`);
@@ -177,7 +177,10 @@ function nameWords(name: CommandName, positionals: readonly string[], usage: str
   return Object.fromEntries(words.map((word, index) => [word.toLowerCase(), positionals[index]]));
 }
 
-/** @throws LAB_BAD_ARGUMENT */
+/**
+ * Parses the command line of `npm run lab`.
+ * @throws LAB_BAD_ARGUMENT
+ */
 export function parseLabArguments(argv: readonly string[]): LabRequest {
   const [name = '', ...rest] = argv;
   if (!isCommandName(name)) {
@@ -186,8 +189,8 @@ export function parseLabArguments(argv: readonly string[]): LabRequest {
   }
   const shape: CommandShape = COMMANDS[name];
   const usage = `npm run lab -- ${usageOf(name)} [--box ID]`;
-  const { positionals, values } = parseWords(rest, { ...shape.options, box: 'string' }, usage);
-  const params = { ...nameWords(name, positionals, usage), ...shape.parse?.(values) };
+  const { positionals, values } = parseCommandLine(rest, { ...shape.options, box: 'string' }, usage);
+  const params = { ...namePositionals(name, positionals, usage), ...shape.parse?.(values) };
   const box = boxOption(values);
   return {
     command: name,

@@ -1,4 +1,4 @@
-/** Finds the box that a command is for, and hands the command to the process that started it. */
+/** Finds the lab site that a command is meant for and sends the command to its owner process. */
 import { existsSync } from 'node:fs';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc } from '../../../cluster/base/local-rpc.js';
@@ -10,27 +10,27 @@ import { commandSocketOf, stateFolderOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
 import type { LabRequest } from './lab-arguments.js';
 import type { CommandAnswer } from './lab-methods.js';
-import { badArgument } from './parse-words.js';
+import { badArgument } from './parse-command-line.js';
 
 export interface KnownBox {
   readonly id: string;
-  /** It takes commands. */
+  /** Whether the lab site accepts commands. */
   readonly isReady: boolean;
 }
 
 /**
- * Pure.
- * @param boxes those whose owner lives
+ * Selects the named lab site, or the only one if none is named. Pure.
+ * @param boxes Lab sites whose owner is running.
  * @throws LAB_BAD_ARGUMENT, LAB_NO_BOX, LAB_NOT_READY
  */
-export function chooseBox(asked: string | undefined, boxes: readonly KnownBox[]): string {
+export function chooseBox(requestedId: string | undefined, boxes: readonly KnownBox[]): string {
   const ids = boxes.map(({ id }) => id);
-  if (asked !== undefined) {
-    const box = boxes.find(({ id }) => id === asked);
-    if (box?.isReady === true) return asked;
-    if (box !== undefined) throw opsErrors.LAB_NOT_READY({ box: asked });
+  if (requestedId !== undefined) {
+    const box = boxes.find(({ id }) => id === requestedId);
+    if (box?.isReady === true) return requestedId;
+    if (box !== undefined) throw opsErrors.LAB_NOT_READY({ box: requestedId });
     const fix = ids.length === 0 ? 'None is running.' : `Name one that is running: ${ids.join(', ')}.`;
-    throw badArgument('--box', `there is no box "${asked}"`, fix);
+    throw badArgument('--box', `there is no box "${requestedId}"`, fix);
   }
   const ready = boxes.filter(({ isReady }) => isReady);
   const [first, second] = ready.length === 0 ? boxes : ready;
@@ -48,7 +48,7 @@ async function findBoxes(clock: Clock): Promise<readonly KnownBox[]> {
     .map(({ id }) => ({ id, isReady: existsSync(commandSocketOf(id)) }));
 }
 
-/** Until its owner is gone, or has given it up. */
+/** Waits until the owner has exited or released the lab site. Returns false on timeout. */
 async function waitUntilGone(box: string, deadlineMs: number, clock: Clock): Promise<boolean> {
   const endMs = clock.monotonicMs() + deadlineMs;
   while (clock.monotonicMs() < endMs) {
@@ -64,7 +64,11 @@ function renderAnswer({ sentence, undo }: CommandAnswer, box: string | undefined
   return undo === undefined ? sentence : `${sentence}\nundo: npm run lab -- ${undo}${named}`;
 }
 
-/** @returns what the person who asked is shown. @throws operating errors with a sentence for that person */
+/**
+ * Sends a command to a running lab site.
+ * @returns The text to print.
+ * @throws Operational errors with a message for the user.
+ */
 export async function runLabCommand(request: LabRequest, clock: Clock): Promise<string> {
   const { command: method, params, deadlineMs, isJson } = request;
   const box = chooseBox(request.box, await findBoxes(clock));

@@ -1,6 +1,6 @@
 /**
- * What the process that started a box does for the commands to it: one method for each command (lab-arguments.ts).
- * Checks what only the box knows, and answers with a sentence and the command that takes it back.
+ * RPC methods of a lab site's owner process, one per command in lab-arguments.ts. They validate the arguments that
+ * depend on the running site, and reply with a message and the undo command.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
@@ -12,11 +12,11 @@ import type { Cut } from '../network-commands.js';
 import { describeWan } from '../status-table.js';
 import type { Impairment } from '../wan/impairment.js';
 import type { CommandName } from './lab-arguments.js';
-import { badArgument } from './parse-words.js';
+import { badArgument } from './parse-command-line.js';
 
 export interface CommandAnswer {
   readonly sentence: string;
-  /** Words of the command that takes it back; absent when it passes by itself or cannot be taken back. */
+  /** The command that undoes this one. Absent if the effect is temporary or irreversible. */
   readonly undo?: string;
 }
 
@@ -24,7 +24,7 @@ export interface LabMethodsOptions {
   readonly box: Box;
   readonly clock: Clock;
   readonly status: () => Promise<BoxStatus>;
-  /** What is done is shown in the foreground, too. */
+  /** Also prints each result in the foreground process. */
   readonly say: (sentence: string) => void;
   readonly stop: () => void;
 }
@@ -42,7 +42,7 @@ function textOf(params: RpcParams, name: string): string {
 export class LabMethods {
   readonly #options: LabMethodsOptions;
   readonly #box: Box;
-  /** The last command of each node: a power-on must not meet a kill halfway. */
+  /** The latest command for each node. Serialises commands, so that a power-on cannot overlap a kill. */
   readonly #tails = new Map<string, Promise<unknown>>();
 
   constructor(options: LabMethodsOptions) {
@@ -50,9 +50,9 @@ export class LabMethods {
     this.#box = options.box;
   }
 
-  /** One method for each command. */
+  /** Returns the RPC methods, keyed by command name. */
   all(): Readonly<Record<CommandName, (params: RpcParams) => unknown>> {
-    const told =
+    const reported =
       (method: Method) =>
       async (params: RpcParams): Promise<CommandAnswer> => {
         const answer = await method(params);
@@ -61,19 +61,19 @@ export class LabMethods {
       };
     return {
       status: () => this.#options.status(),
-      kill: told((params) => this.#kill(textOf(params, 'node'))),
-      'power-on': told((params) => this.#powerOn(textOf(params, 'node'))),
-      freeze: told((params) => this.#freeze(params)),
-      'kill-service': told((params) => this.#killService(params)),
-      unplug: told((params) => this.#unplug(textOf(params, 'node'))),
-      plug: told((params) => this.#plug(textOf(params, 'node'))),
-      partition: told((params) => this.#partition(params)),
-      wan: told((params) => this.#wan(params)),
-      heal: told(() => this.#heal()),
-      'fill-disk': told((params) => this.#fillDisk(textOf(params, 'node'))),
-      'free-disk': told((params) => this.#freeDisk(textOf(params, 'node'))),
+      kill: reported((params) => this.#kill(textOf(params, 'node'))),
+      'power-on': reported((params) => this.#powerOn(textOf(params, 'node'))),
+      freeze: reported((params) => this.#freeze(params)),
+      'kill-service': reported((params) => this.#killService(params)),
+      unplug: reported((params) => this.#unplug(textOf(params, 'node'))),
+      plug: reported((params) => this.#plug(textOf(params, 'node'))),
+      partition: reported((params) => this.#partition(params)),
+      wan: reported((params) => this.#wan(params)),
+      heal: reported(() => this.#heal()),
+      'fill-disk': reported((params) => this.#fillDisk(textOf(params, 'node'))),
+      'free-disk': reported((params) => this.#freeDisk(textOf(params, 'node'))),
       stop: () => {
-        // Once the answer has left: the taking down begins with this socket.
+        // Delay the stop until the reply is sent, because shutdown closes this socket early.
         this.#options.clock.schedule(STOP_DELAY_MS, this.#options.stop);
         return { sentence: 'the box is being taken down' };
       },
@@ -81,19 +81,19 @@ export class LabMethods {
   }
 
   async #kill(node: string): Promise<CommandAnswer> {
-    await this.#afterOthers(node, () => this.#box.kill(node));
+    await this.#runSerialized(node, () => this.#box.kill(node));
     const sentence = `node ${node} has lost its power: every process killed, link down`;
     return { sentence, undo: `power-on ${node}` };
   }
 
   async #powerOn(node: string): Promise<CommandAnswer> {
     let homes = 'every service address is at its home';
-    await this.#afterOthers(node, async () => {
+    await this.#runSerialized(node, async () => {
       try {
         const areAllHome = await this.#box.powerOn(node);
         if (!areAllHome) homes = 'no service address was moved: its partner is off';
       } catch (error) {
-        // The node is on; that its partner cannot be asked may be the very fault that is being tried.
+        // The node is on. An unreachable partner may be exactly the fault under test.
         if (!this.#box.isOn(node) || !isOperatingError(error)) throw error;
         if (error.code === 'LAB_NODE_ON') throw error;
         homes = `but ${error.message}`;
@@ -108,11 +108,11 @@ export class LabMethods {
     const { service } = params;
     const time = `stood still for ${String(forMs)} ms and goes on`;
     if (service === undefined) {
-      await this.#afterOthers(node, () => this.#box.freeze(node, forMs));
+      await this.#runSerialized(node, () => this.#box.freeze(node, forMs));
       return { sentence: `node ${node} ${time}` };
     }
     const name = await this.#getService(node, textOf(params, 'service'), '--service');
-    await this.#afterOthers(node, () => this.#box.freezeService(node, name, forMs));
+    await this.#runSerialized(node, () => this.#box.freezeService(node, name, forMs));
     return { sentence: `${name} of node ${node} ${time}` };
   }
 
@@ -124,13 +124,13 @@ export class LabMethods {
   }
 
   async #unplug(node: string): Promise<CommandAnswer> {
-    await this.#afterOthers(node, () => this.#box.unplug(node));
+    await this.#runSerialized(node, () => this.#box.unplug(node));
     const sentence = `the cable of node ${node} is pulled; everything on it runs on`;
     return { sentence, undo: `plug ${node}` };
   }
 
   async #plug(node: string): Promise<CommandAnswer> {
-    await this.#afterOthers(node, () => this.#box.plug(node));
+    await this.#runSerialized(node, () => this.#box.plug(node));
     return { sentence: `the cable of node ${node} is plugged in`, undo: `unplug ${node}` };
   }
 
@@ -157,19 +157,19 @@ export class LabMethods {
   }
 
   async #fillDisk(node: string): Promise<CommandAnswer> {
-    const bytes = await this.#afterOthers(node, () => this.#box.fillDisk(node));
+    const bytes = await this.#runSerialized(node, () => this.#box.fillDisk(node));
     const megabytes = Math.round(bytes / 1_000_000);
     const sentence = `the data disk of node ${node} is full (${String(megabytes)} MB taken)`;
     return { sentence, undo: `free-disk ${node}` };
   }
 
   async #freeDisk(node: string): Promise<CommandAnswer> {
-    await this.#afterOthers(node, () => this.#box.freeDisk(node));
+    await this.#runSerialized(node, () => this.#box.freeDisk(node));
     return { sentence: `the data disk of node ${node} is free again`, undo: `fill-disk ${node}` };
   }
 
-  /** Commands that change the same node follow each other. */
-  async #afterOthers<T>(node: string, work: () => Promise<T>): Promise<T> {
+  /** Runs `work` after all earlier commands for the same node. */
+  async #runSerialized<T>(node: string, work: () => Promise<T>): Promise<T> {
     const before = this.#tails.get(node) ?? Promise.resolve();
     const turn = before.then(work, work);
     this.#tails.set(node, turn);

@@ -1,7 +1,7 @@
 /**
- * `npm start`: brings a box up in the foreground, shows how it is, and takes it down when it is asked to.
+ * Implements `npm start`: runs a lab site in the foreground, shows its status and shuts it down on request.
  *
- * Invariant: whatever was begun is taken down before this returns, also when the start itself is interrupted or fails.
+ * Invariant: everything that was started is removed before this returns, even if start-up fails or is interrupted.
  */
 import { readFile } from 'node:fs/promises';
 import { get } from 'node:https';
@@ -19,7 +19,7 @@ import { HospitalTraffic } from '../traffic/hospital-traffic.js';
 import { renderTraffic } from '../traffic/traffic-report.js';
 import { LabMethods } from './lab-methods.js';
 import type { StartArguments } from './start-arguments.js';
-import { StopAsked, type StopRequest } from './stop-request.js';
+import { StopRequestedError, type StopRequest } from './stop-request.js';
 
 export interface StartOptions {
   readonly boxId: string;
@@ -34,34 +34,34 @@ export interface StartOptions {
   readonly clock: Clock;
   readonly stop: StopRequest;
   readonly print: (text: string) => void;
-  /** Lines that are written anew all the time, below everything that is printed; nothing where that cannot be. */
+  /** Shows continuously updated lines below the printed output. Does nothing if the output is not a terminal. */
   readonly showLive: (lines: readonly string[]) => void;
-  /** Whether they are seen. */
+  /** Whether the lines passed to `showLive` are visible. */
   readonly isLive: boolean;
 }
 
-const LEADER_MS_MAX = 15_000;
-const ANSWER_MS_MAX = 10_000;
-const LOOK_AGAIN_MS = 200;
-const PANEL_MS_MAX = 5000;
+const LEADER_TIMEOUT_MS = 15_000;
+const STATUS_TIMEOUT_MS = 10_000;
+const POLL_INTERVAL_MS = 200;
+const PANEL_TIMEOUT_MS = 5000;
 const TALK_MS_MEAN = 14_000;
 
-/** Where the panel listens on the host. Pure. */
+/** Returns the host addresses that the panel listens on. Pure. */
 export function planPanelListen(args: StartArguments, port: number): readonly PanelListen[] {
   const { panelListen } = args;
   const own = { address: LOOPBACK, port, mayMove: true };
   if (panelListen === undefined) return [own];
   const { address } = panelListen;
   const wanted = { address, port: panelListen.port ?? port, mayMove: panelListen.port === undefined };
-  // These hold the loopback port themselves.
+  // These addresses already cover loopback.
   return address === EVERY_ADDRESS || address === LOOPBACK ? [wanted] : [own, wanted];
 }
 
-/** Whether a panel answers; what stands in for it answers 502. */
+/** Checks whether a panel responds. The placeholder for an unavailable panel responds with 502. */
 function hasPanel(url: string): Promise<boolean> {
   return new Promise((resolve) => {
-    // Of its own making, and on this very machine.
-    const options = { timeout: PANEL_MS_MAX, agent: false, rejectUnauthorized: false };
+    // The certificate is self-signed and the connection is local.
+    const options = { timeout: PANEL_TIMEOUT_MS, agent: false, rejectUnauthorized: false };
     const request = get(url, options, (response) => {
       response.resume();
       resolve(response.statusCode === 200);
@@ -97,7 +97,7 @@ class BoxStart {
       projectRoot,
       logArchive: options.logArchive,
       say: (sentence) => {
-        this.#tell(sentence);
+        this.#printEvent(sentence);
       },
     });
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
@@ -111,7 +111,7 @@ class BoxStart {
     });
   }
 
-  /** Everything that has to be there before the table is shown. */
+  /** Runs all start-up steps, then prints the status table. */
   async bringUp(): Promise<void> {
     const { clock, args } = this.#options;
     if (args.attach !== undefined) await checkAttach(args.attach, this.#box.plan, clock);
@@ -132,12 +132,12 @@ class BoxStart {
     await this.#openCommands();
     await this.#step(() => this.#startTraffic());
     const status = await this.#firstStatus();
-    this.#options.stop.throwIfAsked();
+    this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
     if (this.#traffic !== undefined) void this.#keepShowing(this.#traffic);
   }
 
-  /** A start that is under way: its machines lose their power until it has noticed. */
+  /** Aborts a start in progress by powering the machines off repeatedly until `bringUp` settles. */
   async abandon(isUp: Promise<unknown>): Promise<void> {
     const { clock } = this.#options;
     const over = isUp.then(
@@ -145,10 +145,10 @@ class BoxStart {
       () => true,
     );
     do await this.#box.cutPower();
-    while (!(await Promise.race([over, clock.sleep(LOOK_AGAIN_MS).then(() => false)])));
+    while (!(await Promise.race([over, clock.sleep(POLL_INTERVAL_MS).then(() => false)])));
   }
 
-  /** In the opposite order. Idempotent. */
+  /** Undoes `bringUp` in reverse order. Idempotent. */
   async takeDown(): Promise<void> {
     const { print, clock, args } = this.#options;
     if (!this.#box.exists) return;
@@ -168,30 +168,30 @@ class BoxStart {
 
   async #step(work: () => Promise<string>): Promise<void> {
     const { clock, stop, print } = this.#options;
-    stop.throwIfAsked();
+    stop.throwIfRequested();
     const startMs = clock.monotonicMs();
     const sentence = await work();
-    stop.throwIfAsked();
+    stop.throwIfRequested();
     print(`${((clock.monotonicMs() - startMs) / 1000).toFixed(1).padStart(6)} s  ${sentence}`);
   }
 
-  /** What happens while the box runs, with the time of day. */
-  #tell(sentence: string): void {
+  /** Prints a runtime event with the time of day. */
+  #printEvent(sentence: string): void {
     const { print, clock, stop } = this.#options;
-    if (!stop.isAsked) print(`${new Date(clock.wallMs()).toTimeString().slice(0, 8)}  ${sentence}`);
+    if (!stop.isRequested) print(`${new Date(clock.wallMs()).toTimeString().slice(0, 8)}  ${sentence}`);
   }
 
   async #findLeader(): Promise<string> {
     const { clock, site, stop } = this.#options;
-    const endMs = clock.monotonicMs() + LEADER_MS_MAX;
-    while (clock.monotonicMs() < endMs && !stop.isAsked) {
+    const endMs = clock.monotonicMs() + LEADER_TIMEOUT_MS;
+    while (clock.monotonicMs() < endMs && !stop.isRequested) {
       const rafts = await Promise.all(
         site.nodes.map(async ({ id }) => (await this.#box.inspect(id).catch(() => undefined))?.raft),
       );
       const leader = rafts[0]?.leaderId;
       if (leader !== undefined && leader !== '' && rafts.every((raft) => raft?.leaderId === leader))
         return `durable state: ${leader} leads, ${String(rafts.length)} voters agree`;
-      await clock.sleep(LOOK_AGAIN_MS);
+      await clock.sleep(POLL_INTERVAL_MS);
     }
     return 'durable state: no leader that all agree on yet';
   }
@@ -202,7 +202,7 @@ class BoxStart {
     if (attach === undefined) return;
     const plan = planAttach(this.#box.plan, site, attach);
     await this.#step(async () => {
-      // Before, because it may get halfway.
+      // Set first, because attaching may fail halfway.
       this.#isAttached = true;
       await applyAttach(plan, this.#box.plan, clock);
       return `attached to ${attach.interface}:`;
@@ -225,7 +225,7 @@ class BoxStart {
       clock,
       rng: systemRng(),
       say: (sentence) => {
-        this.#tell(sentence);
+        this.#printEvent(sentence);
       },
     });
     return this.#traffic.start();
@@ -235,12 +235,12 @@ class BoxStart {
     const { clock, showLive, isLive } = this.#options;
     for (let second = 1; ; second += 1) {
       await clock.sleep(1000);
-      if (this.#options.stop.isAsked) return;
+      if (this.#options.stop.isRequested) return;
       const lines = renderTraffic(traffic.report());
       showLive(['', ...lines]);
-      // Who reads this later from a file has one line a minute.
+      // When the output is not a terminal, log one summary line per minute.
       if (!isLive && second % 60 === 0)
-        this.#tell(lines.slice(0, 2).join(',').replaceAll(/\s+/g, ' ').trim());
+        this.#printEvent(lines.slice(0, 2).join(',').replaceAll(/\s+/g, ' ').trim());
     }
   }
 
@@ -251,14 +251,14 @@ class BoxStart {
       clock,
       status: () => this.#status(),
       say: (sentence) => {
-        this.#tell(sentence);
+        this.#printEvent(sentence);
       },
       stop: stop.ask,
     });
     this.#commands = await serveRpc(commandSocketOf(boxId), methods.all());
   }
 
-  /** As the panel of the node that is asked first has printed it. */
+  /** Reads the one-time code for the first account from the panel log of the first node. */
   async #findFirstCode(): Promise<string | undefined> {
     const [first] = this.#options.site.nodes;
     const path = `${this.#box.stateFolder}/${first?.id ?? ''}/log/admin.log`;
@@ -266,15 +266,18 @@ class BoxStart {
     return /one-time code ([A-Z2-7-]+)$/m.exec(printed)?.[1];
   }
 
-  /** A machine that has just come up, with too few cores for all of them, is not broken yet. */
+  /**
+   * Retries until every node responds. On a host with few cores, a machine that has just booted may be slow without
+   * being broken.
+   */
   async #firstStatus(): Promise<BoxStatus> {
     const { clock, stop } = this.#options;
-    const endMs = clock.monotonicMs() + ANSWER_MS_MAX;
+    const endMs = clock.monotonicMs() + STATUS_TIMEOUT_MS;
     for (;;) {
       const status = await this.#status();
       const isWhole = status.nodes.every(({ inspection }) => inspection !== undefined);
-      if (isWhole || stop.isAsked || clock.monotonicMs() > endMs) return status;
-      await clock.sleep(LOOK_AGAIN_MS);
+      if (isWhole || stop.isRequested || clock.monotonicMs() > endMs) return status;
+      await clock.sleep(POLL_INTERVAL_MS);
     }
   }
 
@@ -300,17 +303,20 @@ class BoxStart {
   }
 }
 
-/** Resolves when the box has been up and is taken down. @throws whatever stood in the way of its start */
+/**
+ * Starts a lab site and resolves after it has been shut down.
+ * @throws Any error that prevented the start.
+ */
 export async function runStart(options: StartOptions): Promise<void> {
   const { stop } = options;
   const start = new BoxStart(options);
   try {
     const isUp = start.bringUp();
     await Promise.race([isUp, stop.whenAsked]);
-    if (stop.isAsked) await start.abandon(isUp);
+    if (stop.isRequested) await start.abandon(isUp);
     await stop.whenAsked;
   } catch (error) {
-    if (!(error instanceof StopAsked)) throw error;
+    if (!(error instanceof StopRequestedError)) throw error;
   } finally {
     await start.takeDown();
   }

@@ -1,20 +1,20 @@
-/** What `npm start` is told. Pure. */
+/** Parses the arguments of `npm start`. Pure. */
 import { isIPv4 } from 'node:net';
-import type { SiteDocument } from '../../../firmware-config/schema/site.js';
+import type { SiteConfig } from '../../../firmware-config/schema/site.js';
 import type { AttachOptions } from '../attach.js';
-import { badArgument, boxOption, choiceOption, parseWords, textOption } from './parse-words.js';
+import { badArgument, boxOption, choiceOption, parseCommandLine, textOption } from './parse-command-line.js';
 
 export interface StartArguments {
   readonly box?: string;
-  readonly layout: SiteDocument['layout'];
+  readonly layout: SiteConfig['layout'];
   readonly attach?: AttachOptions;
   readonly panelListen?: { readonly address: string; readonly port?: number };
-  /** Ordinary calls a minute; 0: nobody calls. */
+  /** Ordinary calls per minute; 0 disables simulated traffic. */
   readonly callsPerMinute: number;
   readonly isHelp: boolean;
 }
 
-/** What twelve call-takers can do without a queue that never ends. */
+/** A rate that twelve agents can handle without the queue growing indefinitely. */
 const CALLS_PER_MINUTE = 12;
 
 const USAGE =
@@ -82,9 +82,12 @@ function parseCalls(text: string | undefined): number {
   return number;
 }
 
-/** @throws LAB_BAD_ARGUMENT */
+/**
+ * Parses and validates the options of `npm start`.
+ * @throws LAB_BAD_ARGUMENT
+ */
 export function parseStartArguments(args: readonly string[]): StartArguments {
-  const { positionals, values } = parseWords(args, OPTIONS, USAGE);
+  const { positionals, values } = parseCommandLine(args, OPTIONS, USAGE);
   const [surplus] = positionals;
   if (surplus !== undefined) throw badArgument(surplus, 'npm start takes options only', `Usage: ${USAGE}`);
   const box = boxOption(values);

@@ -1,14 +1,14 @@
 /**
- * Somebody wants the box to end: Ctrl-C, a signal, `lab stop`, or nobody reads what is printed any more. The first wish
- * counts, all others are the same one, so that a second Ctrl-C cannot interrupt the taking down.
+ * A request to stop the lab site: Ctrl-C, a signal, `lab stop` or closed output. Only the first request has an effect,
+ * so a second Ctrl-C cannot interrupt the shutdown.
  */
-export class StopAsked extends Error {
-  override readonly name = 'StopAsked';
+export class StopRequestedError extends Error {
+  override readonly name = 'StopRequestedError';
 }
 
 export class StopRequest {
   readonly whenAsked: Promise<void>;
-  #isAsked = false;
+  #isRequested = false;
   #resolve: () => void = () => undefined;
 
   constructor() {
@@ -17,17 +17,17 @@ export class StopRequest {
     });
   }
 
-  get isAsked(): boolean {
-    return this.#isAsked;
+  get isRequested(): boolean {
+    return this.#isRequested;
   }
 
   readonly ask = (): void => {
-    this.#isAsked = true;
+    this.#isRequested = true;
     this.#resolve();
   };
 
-  /** @throws StopAsked */
-  throwIfAsked(): void {
-    if (this.#isAsked) throw new StopAsked('stopped while it was starting');
+  /** @throws StopRequestedError if a stop has been requested. */
+  throwIfRequested(): void {
+    if (this.#isRequested) throw new StopRequestedError('stopped while it was starting');
   }
 }

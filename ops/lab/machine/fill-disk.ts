@@ -1,9 +1,9 @@
-/** Fills the disk of a machine to its last block, and empties it again. */
+/** Fills a machine's disk to the last block, and frees it again. */
 import { rm, stat, statfs } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { run } from '../shell.js';
 
-/** In the data folder of the node; whoever finds it there knows why. */
+/** Name of the filler file in the node's data folder, chosen to be self-explanatory. */
 const FILLER = 'filled-by-the-lab';
 
 function isFull(error: unknown): boolean {
@@ -11,9 +11,9 @@ function isFull(error: unknown): boolean {
 }
 
 /**
- * Takes every free block, those reserved for root too. Blocks are allocated and not written, so the image on the host
+ * Allocates every free block, including those reserved for root. The blocks are not written, so the image on the host
  * does not grow.
- * @returns bytes taken
+ * @returns The number of bytes allocated.
  */
 export async function fillDisk(folder: string, clock: Clock): Promise<number> {
   const path = `${folder}/${FILLER}`;
@@ -22,7 +22,7 @@ export async function fillDisk(folder: string, clock: Clock): Promise<number> {
     (stats) => stats.size,
     () => 0,
   );
-  // The file system keeps some blocks for itself and says so only by refusing: halve what is asked for.
+  // The file system reserves some blocks without reporting them, so halve the request whenever it fails.
   for (let blocks = bfree; blocks >= 1;) {
     try {
       const length = blocks * bsize;
@@ -36,7 +36,7 @@ export async function fillDisk(folder: string, clock: Clock): Promise<number> {
   return size;
 }
 
-/** Idempotent. */
+/** Deletes the filler file. Idempotent. */
 export async function freeDisk(folder: string): Promise<void> {
   await rm(`${folder}/${FILLER}`, { force: true });
 }

@@ -1,6 +1,6 @@
 /**
- * How one machine is, gathered inside it for the status of a box. Every part is asked at once and has its own deadline;
- * a part that does not answer is left out, so that a look at a broken node never fails.
+ * Collects the state of one machine from inside it, for the lab status. Components are queried in parallel, each with
+ * its own deadline. One that does not respond is omitted, so inspecting a broken node never fails.
  */
 import { readFile, statfs } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
@@ -12,21 +12,21 @@ import { findPartner, getNode } from '../../../firmware-config/derive/site-nodes
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { vrrpFiles, vrrpInstance } from '../../../firmware-config/paths/vrrp-files.js';
 import { findAddresses } from './inspect.js';
-import type { MachineDocuments } from './machine-layout.js';
-import { askReplication, type RedisReplication } from './redis-info.js';
+import type { MachineConfigs } from './machine-layout.js';
+import { queryReplication, type RedisReplication } from './redis-info.js';
 import type { ServiceStatus } from './supervisor.js';
 
 export interface InspectedService extends ServiceStatus {
-  /** Its process has been stopped by SIGSTOP. */
+  /** Whether the process has been stopped by SIGSTOP. */
   readonly isFrozen: boolean;
 }
 
 export interface InspectedAddress extends OwnershipStatus {
-  /** keepalived's own word: MASTER, BACKUP, FAULT. */
+  /** State reported by keepalived: MASTER, BACKUP or FAULT. */
   readonly vrrp?: string;
 }
 
-/** A part that is absent did not answer, or does not exist on this node. */
+/** A field is absent if the component did not respond or does not exist on this node. */
 export interface MachineInspection {
   readonly services: readonly InspectedService[];
   readonly addresses: readonly string[];
@@ -38,14 +38,14 @@ export interface MachineInspection {
 }
 
 export interface InspectionOptions {
-  readonly documents: MachineDocuments;
+  readonly documents: MachineConfigs;
   readonly services: () => readonly ServiceStatus[];
   readonly clock: Clock;
 }
 
 const PART_DEADLINE_MS = 500;
 
-/** proc(5): T is a process that was stopped by a signal. */
+/** proc(5): state T means that the process was stopped by a signal. */
 async function isFrozen(pid: number | undefined): Promise<boolean> {
   if (pid === undefined) return false;
   const stat = await readFile(`/proc/${String(pid)}/stat`, 'utf8').catch(() => '');
@@ -62,7 +62,7 @@ async function readVrrpStates(file: string): Promise<ReadonlyMap<string, string>
   return new Map(lines.map(({ instance, state }) => [instance, state]));
 }
 
-/** The node service keeps what keepalived said last: without its answer nobody knows the role. */
+/** The node service records keepalived's last state, so the VRRP role is unknown unless the node service responds. */
 async function inspectServiceAddresses(options: InspectionOptions): Promise<InspectedAddress[]> {
   const { node } = options.documents;
   const answer = (await callRpc({
@@ -79,7 +79,7 @@ async function inspectServiceAddresses(options: InspectionOptions): Promise<Insp
 }
 
 async function inspectRaft({ documents, clock }: InspectionOptions): Promise<RaftStatus> {
-  // Loaded at the first look: the package behind it would make every boot slower.
+  // Imported on first use, because the rqlite package would slow down every boot.
   const { RqliteClient } = await import('../../../cluster/store/rqlite-client.js');
   const { address } = getNode(documents.site, documents.node.nodeId);
   const port = documents.site.ports.rqliteHttp;
@@ -88,21 +88,24 @@ async function inspectRaft({ documents, clock }: InspectionOptions): Promise<Raf
 
 async function inspectDisk(folder: string): Promise<MachineInspection['disk']> {
   const { bsize, blocks, bfree, bavail } = await statfs(folder);
-  // As df(1) has it: of what a service may use, not of what is kept for root.
+  // Like df(1), exclude the blocks reserved for root.
   const used = blocks - bfree;
   return { usedPercent: Math.ceil((100 * used) / (used + bavail)), freeBytes: bavail * bsize };
 }
 
-/** The part under its name, or nothing when it does not answer. */
-async function part<Name extends string, T>(name: Name, ask: Promise<T>): Promise<Partial<Record<Name, T>>> {
+/** Returns `{ [name]: result }`, or an empty object if the query fails. */
+async function part<Name extends string, T>(
+  name: Name,
+  query: Promise<T>,
+): Promise<Partial<Record<Name, T>>> {
   try {
-    return { [name]: await ask } as Record<Name, T>;
+    return { [name]: await query } as Record<Name, T>;
   } catch {
     return {};
   }
 }
 
-/** Takes a little more than half a second at most. Never rejects because of a part. */
+/** Inspects the machine in little more than half a second at most. A failing component never causes a rejection. */
 export async function inspectMachine(options: InspectionOptions): Promise<MachineInspection> {
   const { documents, clock } = options;
   const { site, node, calls } = documents;
@@ -110,7 +113,7 @@ export async function inspectMachine(options: InspectionOptions): Promise<Machin
   const isFull = getNode(site, node.nodeId).role === 'full';
   const password = makeLiveStatePassword(calls.telephony);
   const redis = (port: number): Promise<RedisReplication> =>
-    askReplication({ port, password, deadlineMs: PART_DEADLINE_MS, clock });
+    queryReplication({ port, password, deadlineMs: PART_DEADLINE_MS, clock });
   const [services, addresses, ...parts] = await Promise.all([
     Promise.all(options.services().map(inspectService)),
     findAddresses(node.interface, clock),

@@ -1,24 +1,24 @@
 /**
- * What a machine finds in its state folder on the host, and how it boots. The state folder is all that a machine
- * shares with the host besides the read-only root.
+ * Defines the layout of a machine's state folder on the host, and its boot script. Apart from the read-only root, the
+ * state folder is all that a machine shares with the host.
  */
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
-import type { NodeDocument } from '../../../firmware-config/schema/node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
+import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 
-/** Checked on the host. */
-export interface MachineDocuments {
+/** A machine's configuration, already validated on the host. */
+export interface MachineConfigs {
   readonly site: Site;
-  readonly node: NodeDocument;
-  readonly calls: CallDocuments;
+  readonly node: NodeConfig;
+  readonly calls: CallConfigs;
 }
 
 export interface MachineLayout {
-  /** MachineDocuments as JSON. */
+  /** MachineConfigs as JSON. */
   readonly documents: string;
-  /** ext4 image: the disk, which outlives a power cut. */
+  /** ext4 image of the machine's disk. It survives a power cut. */
   readonly disk: string;
-  /** Logs of the services and of the supervisor; they outlive a power cut for whoever looks for the cause. */
+  /** Logs of the services and the supervisor. They survive a power cut, for diagnosis. */
   readonly logs: string;
   /** Unix socket of the supervisor (cluster/base/local-rpc). */
   readonly socket: string;
@@ -34,8 +34,8 @@ export function machineLayout(stateFolder: string): MachineLayout {
 }
 
 /**
- * Boots a machine, run by sh as process 1 of new process and mount namespaces (docs/adr/0001).
- * Arguments: $1 disk image, then the command of the supervisor. sh stays as init and reaps orphans.
+ * Boot script of a machine, run by sh as PID 1 of new PID and mount namespaces (docs/adr/0001). `$1` is the disk image;
+ * the remaining arguments are the supervisor command. sh remains as init and reaps orphans.
  */
 export const BOOT_SCRIPT = `
 set -e

@@ -1,7 +1,7 @@
 /**
- * The supervisor of one machine of the box, started by the boot script inside the machine's namespaces. Argument: the
- * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} for each service
- * that came up, crashed or was given up, {"event":"ready"} once all have been tried.
+ * Supervisor of one lab machine, started by the boot script inside the machine's namespaces. Its argument is the
+ * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
+ * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
@@ -14,26 +14,26 @@ import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';
 import { findAddresses, findOpenFilesHardMax } from './inspect.js';
 import { inspectMachine } from './inspection.js';
-import { machineLayout, type MachineDocuments } from './machine-layout.js';
+import { machineLayout, type MachineConfigs } from './machine-layout.js';
 import { sendSignal } from './send-signal.js';
 import { Supervisor } from './supervisor.js';
 import { openUserTable } from './user-table.js';
 
 /** A planned move may take five seconds. */
 const NODE_DEADLINE_MS = 7000;
-const ORDERS_INTERVAL_MS = 200;
+const RESTART_POLL_INTERVAL_MS = 200;
 
 const clock = new RealClock();
 const layout = machineLayout(process.argv[2] ?? '');
 
-// As under systemd, whatever that of the person is who started the box: services have to read what is written here.
+// Use systemd's umask instead of the user's, so that services can read the files written here.
 process.umask(0o022);
 
-function tell(event: object): void {
+function emit(event: object): void {
   process.stdout.write(`${JSON.stringify(event)}\n`);
 }
 
-const { site, node, calls } = JSON.parse(await readFile(layout.documents, 'utf8')) as MachineDocuments;
+const { site, node, calls } = JSON.parse(await readFile(layout.documents, 'utf8')) as MachineConfigs;
 const services = planServices(site, node);
 
 const users = await openUserTable(
@@ -58,11 +58,11 @@ const supervisor = new Supervisor(services, {
   openFilesHardMax: await findOpenFilesHardMax(),
   findIds: (user, group) => users.findIds(user, group),
   onReport: (report) => {
-    tell({ event: 'report', ...report });
+    emit({ event: 'report', ...report });
   },
 });
 
-/** Sends a signal to a service's processes and, when `thenMs` is given, SIGCONT after that time. */
+/** Sends a signal to the processes of a service and, if `thawAfterMs` is given, SIGCONT after that time. */
 async function signalService(params: RpcParams): Promise<unknown> {
   const { service, signal, thawAfterMs } = params;
   const pids = await supervisor.pidsOf(String(service));
@@ -77,8 +77,8 @@ async function signalService(params: RpcParams): Promise<unknown> {
   return { pids: pids.length };
 }
 
-/** By the socket that the service has for its own machine. */
-function askService(
+/** Calls an RPC method on the local admin socket of a service. */
+function callService(
   service: 'node' | 'calls' | 'sip-engine',
   method: unknown,
   params: unknown,
@@ -102,16 +102,16 @@ const server = await serveRpc(layout.socket, {
   fillDisk: async () => ({ bytes: await fillDisk(node.paths.data, clock) }),
   freeDisk: () => freeDisk(node.paths.data),
   signal: signalService,
-  askNode: ({ method, params }) => askService('node', method, params),
-  askCalls: ({ method, params }) => askService('calls', method, params),
-  askEngine: ({ method, params }) => askService('sip-engine', method, params),
+  askNode: ({ method, params }) => callService('node', method, params),
+  askCalls: ({ method, params }) => callService('calls', method, params),
+  askEngine: ({ method, params }) => callService('sip-engine', method, params),
 });
 
-/** What the units wardline-restart.path and .service do in production. */
-async function takeRestartOrders(): Promise<never> {
+/** Executes restart requests, as the units wardline-restart.path and .service do in production. */
+async function pollRestartRequests(): Promise<never> {
   const folder = restartFolder(node);
   for (;;) {
-    // Until the node service has been prepared there is no folder.
+    // The folder does not exist until the node service has been prepared.
     const names = await readdir(folder).catch(() => []);
     await Promise.all(
       names.map(async (name) => {
@@ -119,7 +119,7 @@ async function takeRestartOrders(): Promise<never> {
         await supervisor.restart(name);
       }),
     );
-    await clock.sleep(ORDERS_INTERVAL_MS);
+    await clock.sleep(RESTART_POLL_INTERVAL_MS);
   }
 }
 
@@ -130,6 +130,6 @@ async function stop(): Promise<void> {
 }
 process.once('SIGTERM', () => void stop());
 
-void takeRestartOrders();
+void pollRestartRequests();
 await supervisor.start();
-tell({ event: 'ready' });
+emit({ event: 'ready' });

@@ -1,6 +1,6 @@
 /**
- * A machine of the box, seen from the host: power on, power off, freeze, ask. Power off is what a power cut is: the
- * link goes down, then the kernel ends every process of the machine at once.
+ * Controls a lab machine from the host: power, freezing and RPC. Powering off simulates a power cut: the link goes
+ * down, then the kernel kills all processes of the machine at once.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
 import { diesWithParent, inNamespace, run } from '../shell.js';
-import { BOOT_SCRIPT, machineLayout, type MachineDocuments, type MachineLayout } from './machine-layout.js';
+import { BOOT_SCRIPT, machineLayout, type MachineConfigs, type MachineLayout } from './machine-layout.js';
 import { sendSignal } from './send-signal.js';
 import type { MachineInspection } from './inspection.js';
 import type { ServiceReport, ServiceStatus } from './supervisor.js';
@@ -18,13 +18,13 @@ export interface MachineOptions {
   readonly id: string;
   readonly namespace: string;
   readonly stateFolder: string;
-  /** Compiled machine-main.js. */
+  /** Path of the compiled machine-main.js. */
   readonly supervisorProgram: string;
   readonly nodeProgram: string;
-  readonly documents: MachineDocuments;
+  readonly documents: MachineConfigs;
   readonly clock: Clock;
   readonly onReport: (machine: string, report: ServiceReport) => void;
-  /** The machine ended although nobody switched it off. */
+  /** Called when the machine exits without having been powered off. */
   readonly onUnexpectedEnd: (machine: string) => void;
 }
 
@@ -34,9 +34,9 @@ export interface MachineStatus {
 }
 
 const DISK_SIZE = '1G';
-const ANSWER_DEADLINE_MS = 2000;
+const RPC_DEADLINE_MS = 2000;
 const NODE_DEADLINE_MS = 8000;
-/** Its parts have half a second each, all at once. */
+/** The components are queried in parallel, with half a second each. */
 const INSPECTION_DEADLINE_MS = 1500;
 const DISK_DEADLINE_MS = 15_000;
 
@@ -54,7 +54,7 @@ export class Machine {
     return this.#process !== undefined;
   }
 
-  /** An empty disk; a power cut does not touch it. Of a machine that is off, it replaces the one that it had. */
+  /** Creates an empty disk, which survives power cuts. Replaces the existing disk of a powered-off machine. */
   async makeDisk(): Promise<void> {
     const { clock, stateFolder } = this.#options;
     await mkdir(stateFolder, { recursive: true, mode: 0o700 });
@@ -65,7 +65,10 @@ export class Machine {
     await run(['mkfs.ext4', '-q', '-F', '-E', lazily, this.#layout.disk], { clock });
   }
 
-  /** Boots. Resolves when every service is up or has been given up. The namespace must be plugged in. */
+  /**
+   * Boots the machine and resolves when every service is up or has been given up. Its namespace must already be
+   * connected.
+   */
   async powerOn(): Promise<void> {
     const { namespace, supervisorProgram, nodeProgram, stateFolder } = this.#options;
     await writeFile(this.#layout.documents, JSON.stringify(this.#options.documents));
@@ -96,7 +99,7 @@ export class Machine {
     await Promise.race([isReady, ended]);
   }
 
-  /** Everything at once, as a power cut. The caller takes the link down first. Idempotent. */
+  /** Kills all processes at once, like a power cut. The caller takes the link down first. Idempotent. */
   async powerOff(): Promise<void> {
     const child = this.#process;
     if (child === undefined) return;
@@ -108,45 +111,51 @@ export class Machine {
     await ended;
   }
 
-  /** @throws RPC_UNREACHABLE, RPC_NO_ANSWER when it is off or frozen */
+  /**
+   * Returns the service states and addresses of the machine.
+   * @throws RPC_UNREACHABLE or RPC_NO_ANSWER if the machine is off or frozen.
+   */
   async status(): Promise<MachineStatus> {
-    return (await this.ask('status', {})) as MachineStatus;
+    return (await this.request('status', {})) as MachineStatus;
   }
 
-  /** @throws RPC_UNREACHABLE, RPC_NO_ANSWER when it is off or frozen */
+  /**
+   * Returns the detailed state of the machine's components.
+   * @throws RPC_UNREACHABLE or RPC_NO_ANSWER if the machine is off or frozen.
+   */
   async inspect(): Promise<MachineInspection> {
-    return (await this.ask('inspect', {}, INSPECTION_DEADLINE_MS)) as MachineInspection;
+    return (await this.request('inspect', {}, INSPECTION_DEADLINE_MS)) as MachineInspection;
   }
 
-  /** Takes every free block of the disk. @returns bytes taken */
+  /** Fills the disk and returns the number of bytes allocated. */
   async fillDisk(): Promise<number> {
-    return ((await this.ask('fillDisk', {}, DISK_DEADLINE_MS)) as { readonly bytes: number }).bytes;
+    return ((await this.request('fillDisk', {}, DISK_DEADLINE_MS)) as { readonly bytes: number }).bytes;
   }
 
   async freeDisk(): Promise<void> {
-    await this.ask('freeDisk', {}, DISK_DEADLINE_MS);
+    await this.request('freeDisk', {}, DISK_DEADLINE_MS);
   }
 
-  ask(method: string, params: RpcParams, deadlineMs = ANSWER_DEADLINE_MS): Promise<unknown> {
+  request(method: string, params: RpcParams, deadlineMs = RPC_DEADLINE_MS): Promise<unknown> {
     return callRpc({ path: this.#layout.socket, method, params, deadlineMs, clock: this.#options.clock });
   }
 
   /**
-   * Asks the node service of the machine, as its own command line would.
-   * @throws its operating error; RPC_UNREACHABLE, RPC_NO_ANSWER when it does not run
+   * Calls an RPC method of the machine's node service, as its CLI would.
+   * @throws The method's operational error; RPC_UNREACHABLE or RPC_NO_ANSWER if the service is not running.
    */
-  askNode(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.ask('askNode', { method, params }, NODE_DEADLINE_MS);
+  requestNodeService(method: string, params: RpcParams = {}): Promise<unknown> {
+    return this.request('askNode', { method, params }, NODE_DEADLINE_MS);
   }
 
-  /** Asks call control of the machine. @throws as askNode */
-  askCalls(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.ask('askCalls', { method, params }, NODE_DEADLINE_MS);
+  /** Calls an RPC method of the machine's call control. Throws like `requestNodeService`. */
+  requestCallControl(method: string, params: RpcParams = {}): Promise<unknown> {
+    return this.request('askCalls', { method, params }, NODE_DEADLINE_MS);
   }
 
-  /** Asks the SIP engine of the machine. @throws as askNode */
-  askEngine(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.ask('askEngine', { method, params }, NODE_DEADLINE_MS);
+  /** Calls an RPC method of the machine's SIP engine. Throws like `requestNodeService`. */
+  requestEngine(method: string, params: RpcParams = {}): Promise<unknown> {
+    return this.request('askEngine', { method, params }, NODE_DEADLINE_MS);
   }
 
   /** Sends a signal to every process of the machine: SIGSTOP freezes, SIGCONT thaws. */
@@ -158,7 +167,7 @@ export class Machine {
     return pids.length;
   }
 
-  /** The machine's process 1 by its pid on the host: the child of unshare. */
+  /** Returns the host PID of the machine's init process, which is the child of unshare. */
   async #findInit(child: ChildProcess): Promise<number | undefined> {
     const pid = String(child.pid ?? 0);
     const children = await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8').catch(() => '');
@@ -178,7 +187,7 @@ export class Machine {
   }
 }
 
-/** Process ids on the host of everything in a process namespace. */
+/** Returns the host PIDs of all processes in a PID namespace. */
 async function processesIn(pidNamespace: string): Promise<number[]> {
   const names = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
   const owners = await Promise.all(names.map((name) => readlink(`/proc/${name}/ns/pid`).catch(() => '')));

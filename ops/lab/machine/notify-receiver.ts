@@ -1,6 +1,6 @@
 /**
- * Receives what supervised processes say through NOTIFY_SOCKET (sd_notify(3)). Node has no Unix datagram sockets, so
- * systemd-socket-activate opens one for each service, and dd reads it (ADR 4).
+ * Receives the NOTIFY_SOCKET messages of supervised processes (sd_notify(3)). Node has no Unix datagram sockets, so
+ * systemd-socket-activate opens one per service and dd reads it (ADR 4).
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { chmod, rm } from 'node:fs/promises';
 import { diesWithParent } from '../shell.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 
-/** One datagram: `READY=1`, `STATUS=...`, `WATCHDOG=1`, `MAINPID=...` by key. */
+/** The fields of one datagram by key: `READY=1`, `STATUS=...`, `WATCHDOG=1`, `MAINPID=...`. */
 export type NotifyMessage = Readonly<Record<string, string>>;
 
 export function parseNotifyMessage(text: string): NotifyMessage {
@@ -20,10 +20,13 @@ export function parseNotifyMessage(text: string): NotifyMessage {
   return fields;
 }
 
-/** systemd takes no longer message. */
+/** The largest message that systemd accepts. */
 const BLOCK_BYTES = 4096;
 
-/** dd fills each datagram up to a block with zeros: "STATUS=x" and "READY=1" would else become one line. */
+/**
+ * Splits the output of dd into datagrams. dd pads each one to a full block with zeros; otherwise "STATUS=x" and
+ * "READY=1" would merge into one line.
+ */
 export class BlockReader {
   readonly #onDatagram: (text: string) => void;
   #pending = Buffer.alloc(0);
@@ -32,7 +35,7 @@ export class BlockReader {
     this.#onDatagram = onDatagram;
   }
 
-  /** As it comes; calls back for each whole datagram. */
+  /** Consumes a chunk of any size and invokes the callback for each complete datagram. */
   feed(chunk: Buffer): void {
     this.#pending = Buffer.concat([this.#pending, chunk]);
     while (this.#pending.length >= BLOCK_BYTES) {
@@ -44,25 +47,25 @@ export class BlockReader {
   }
 }
 
-const OPEN_MS_MAX = 5000;
+const OPEN_TIMEOUT_MS = 5000;
 
 export interface NotifyReceiver {
   readonly socketPath: string;
-  /** False once its program has ended: nothing is heard any more. */
+  /** False once the receiver process has exited; no more messages arrive then. */
   readonly isOpen: boolean;
   close(): void;
 }
 
 /**
- * Waits until the socket exists, so that a process started next can be heard from its first word.
- * @throws Error when it cannot be opened
+ * Opens a notification socket and waits until it exists, so that no message of the process started next is lost.
+ * @throws Error if the socket cannot be opened.
  */
 export async function openNotifyReceiver(
   socketPath: string,
   onMessage: (message: NotifyMessage) => void,
   clock: Clock,
 ): Promise<NotifyReceiver> {
-  // What a receiver that was killed has left would count as the new one's.
+  // A socket left by a killed receiver would be mistaken for the new one.
   await rm(socketPath, { force: true });
   const read = `exec dd bs=${String(BLOCK_BYTES)} conv=sync <&3`;
   const words = ['systemd-socket-activate', '--datagram', `--listen=${socketPath}`, 'sh', '-c', read];
@@ -76,17 +79,17 @@ export async function openNotifyReceiver(
   });
   const ending: { how?: string } = {};
   child.on('error', (error) => (ending.how = error.message));
-  let complaint = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (complaint += text));
-  child.on('close', (code, signal) => (ending.how = `${String(signal ?? code)} ${complaint.trim()}`));
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  child.on('close', (code, signal) => (ending.how = `${String(signal ?? code)} ${stderr.trim()}`));
   for (let waitedMs = 0; !existsSync(socketPath); waitedMs += 5) {
-    if (ending.how !== undefined || waitedMs >= OPEN_MS_MAX) {
+    if (ending.how !== undefined || waitedMs >= OPEN_TIMEOUT_MS) {
       child.kill('SIGKILL');
       throw new Error(`${socketPath} cannot be opened: ${ending.how ?? 'it takes too long'}`);
     }
     await clock.sleep(5);
   }
-  // Services run as users of their own.
+  // Services run under their own users.
   await chmod(socketPath, 0o666);
   return {
     socketPath,

@@ -1,6 +1,6 @@
 /**
- * Asks a Redis of this machine how its replication is, without a client: an inline request and one bulk answer (RESP2),
- * so that the look at a frozen Redis costs one deadline and leaves no connection behind.
+ * Queries the replication status of a local Redis with one inline request and one bulk reply (RESP2). No client library
+ * is used, so a frozen Redis costs one timeout and leaves no connection open.
  */
 import { createConnection } from 'node:net';
 import type { Clock } from '../../../cluster/base/clock.js';
@@ -10,7 +10,10 @@ export type RedisReplication =
   | {
       readonly role: 'master';
       readonly followers: number;
-      /** Since the slowest follower has confirmed what it has, and what it had not; undefined without a follower. */
+      /**
+       * Time since the slowest replica's last acknowledgement, and its unacknowledged bytes. Undefined without a
+       * replica.
+       */
       readonly behindSeconds?: number;
       readonly behindBytes?: number;
     }
@@ -18,14 +21,17 @@ export type RedisReplication =
       readonly role: 'replica';
       readonly of: string;
       readonly isLinkUp: boolean;
-      /** Since the master was heard last; undefined while the link is down. */
+      /** Time since the last I/O with the master. Undefined while the link is down. */
       readonly heardSecondsAgo?: number;
     };
 
-/** Answer of INFO without a bulk header is at most a few kilobytes. */
+/** A valid INFO reply is at most a few kilobytes. */
 const ANSWER_BYTES_MAX = 64 * 1024;
 
-/** @param text from the answer to AUTH on. @returns the answer behind it once it is complete. Pure. */
+/**
+ * Returns the bulk reply that follows the AUTH reply, or undefined while it is incomplete. Pure.
+ * @param text All data received, starting with the AUTH reply.
+ */
 export function parseBulk(text: string): string | undefined {
   const header = /^\+OK\r\n\$(\d+)\r\n/.exec(text);
   if (header === null) return undefined;
@@ -34,7 +40,10 @@ export function parseBulk(text: string): string | undefined {
   return text.length >= start + length ? text.slice(start, start + length) : undefined;
 }
 
-/** `slave0:ip=10.77.0.2,port=6380,state=online,offset=42,lag=0` for each follower. Pure. */
+/**
+ * Parses INFO replication output, which has a line like `slave0:ip=10.77.0.2,port=6380,state=online,offset=42,lag=0`
+ * for each replica. Pure.
+ */
 export function describeReplication(infoText: string): RedisReplication {
   const info = parseRedisInfo(infoText);
   if (info.get('role') !== 'master') {
@@ -58,16 +67,19 @@ export function describeReplication(infoText: string): RedisReplication {
   return { role: 'master', followers, behindSeconds, behindBytes };
 }
 
-export interface ReplicationQuestion {
+export interface ReplicationQuery {
   readonly port: number;
   readonly password: string;
   readonly deadlineMs: number;
   readonly clock: Clock;
 }
 
-/** @throws Error when it does not answer in time */
-export function askReplication(question: ReplicationQuestion): Promise<RedisReplication> {
-  const { port, password, deadlineMs, clock } = question;
+/**
+ * Queries the replication status of the Redis on a local port.
+ * @throws Error on timeout or connection failure.
+ */
+export function queryReplication(query: ReplicationQuery): Promise<RedisReplication> {
+  const { port, password, deadlineMs, clock } = query;
   return new Promise((resolve, reject) => {
     const socket = createConnection({ host: '127.0.0.1', port });
     let text = '';

@@ -1,9 +1,12 @@
-/** Sends a signal to a process that may have ended meanwhile. @throws the system's error for anything else */
+/**
+ * Sends a signal to a process, ignoring a process that has already exited.
+ * @throws The system error for any other failure.
+ */
 export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch (error) {
-    // It ended between the look and the signal.
+    // ESRCH: the process exited after its PID was looked up.
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
 }

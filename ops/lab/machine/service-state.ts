@@ -1,5 +1,5 @@
 /**
- * The life of one supervised process, as systemd would have it (Restart=always, RestartSec, StartLimit*).
+ * State machine of one supervised process, modelled on systemd (Restart=always, RestartSec, StartLimit*).
  *
  *                 start                 ready
  *     Stopped ───────────► Starting ───────────► Up
@@ -10,15 +10,15 @@
  *        │                  │  └────────────► Failed
  *        └── stop ── Up     └── restartDelayMs over ──► Starting ◄── window over ── Failed
  *
- * - Stopped: no process, none wanted.
- * - Starting: a process runs and has not said READY=1 yet (or, without notification, has just been started).
- * - Up: it counts as working.
- * - Waiting: it ended and will be started again after restartDelayMs.
- * - Failed: it ended too often, and rests for as long as the window is. What made it end may be gone by then, and nobody
- *   has to come.
- * - Stopping: it was told to end.
+ * - Stopped: no process is running or wanted.
+ * - Starting: the process has not sent READY=1 yet (or, without notification, has just been started).
+ * - Up: the service is considered working.
+ * - Waiting: the process exited and will be restarted after restartDelayMs.
+ * - Failed: the process exited too often. It is retried after one restart window, so that a temporary cause needs no
+ *   operator.
+ * - Stopping: the process has been signalled to exit.
  *
- * Pure: the supervisor carries out the effects.
+ * Pure: the supervisor executes the effects.
  */
 export type ServiceStateName = 'Stopped' | 'Starting' | 'Up' | 'Waiting' | 'Failed' | 'Stopping';
 
@@ -26,11 +26,11 @@ export interface ServiceState {
   readonly name: ServiceStateName;
   /** Monotonic ms of the last change of `name`. */
   readonly sinceMs: number;
-  /** Monotonic times of the unasked-for ends that still count towards the limit. */
+  /** Monotonic times of the unexpected exits that still count towards the restart limit. */
   readonly endsMs: readonly number[];
   /** Restarts since the machine was powered on. */
   readonly restarts: number;
-  /** Why it last ended, for people: "exit status 1", "signal SIGKILL", "no READY=1 within 10000 ms". */
+  /** Reason for the last exit, for display: "exit status 1", "signal SIGKILL", "no READY=1 within 10000 ms". */
   readonly lastEnd?: string;
 }
 
@@ -77,7 +77,7 @@ function ignore(state: ServiceState): ServiceStep {
   return { state, effects: [] };
 }
 
-function afterUnwantedEnd(
+function afterUnexpectedExit(
   state: ServiceState,
   how: string,
   limits: RestartLimits,
@@ -124,7 +124,7 @@ function onExited(state: ServiceState, how: string, limits: RestartLimits, nowMs
       return to({ ...state, lastEnd: how }, 'Stopped', nowMs, []);
     case 'Starting':
     case 'Up':
-      return afterUnwantedEnd(state, how, limits, nowMs);
+      return afterUnexpectedExit(state, how, limits, nowMs);
     case 'Stopped':
     case 'Waiting':
     case 'Failed':
@@ -132,7 +132,7 @@ function onExited(state: ServiceState, how: string, limits: RestartLimits, nowMs
   }
 }
 
-/** @returns the next state and what to do about it; pairs that cannot happen or do not matter change nothing */
+/** Returns the next state and its effects. Impossible or irrelevant events change nothing. */
 export function nextServiceState(
   state: ServiceState,
   event: ServiceEvent,
@@ -154,7 +154,7 @@ export function nextServiceState(
       if (state.name !== 'Waiting' && state.name !== 'Failed') return ignore(state);
       return to({ ...state, restarts: state.restarts + 1 }, 'Starting', nowMs, [{ type: 'spawn' }]);
     case 'overdue':
-      // The end follows as `exited`; only the reason is kept here.
+      // The exit arrives later as `exited`; only the reason is recorded here.
       if (state.name !== 'Starting' && state.name !== 'Up') return ignore(state);
       return {
         state: { ...state, lastEnd: event.how },

@@ -1,6 +1,6 @@
 /**
- * Runs a machine's services as systemd would: in order, restarted after a crash, given up when they crash too often,
- * counted as up only once they say so. Decisions are in service-state.ts; this carries them out.
+ * Runs a machine's services as systemd would: it starts them in dependency order, waits for readiness, restarts them
+ * after a crash and gives up after too many crashes. service-state.ts makes the decisions; this module executes them.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { chmod, chown, mkdir, open, readFile } from 'node:fs/promises';
@@ -18,8 +18,8 @@ import {
 } from './service-state.js';
 
 /**
- * A process that has not said READY=1 by then is ended. Far above what a busy machine needs: whoever is ended early begins all
- * over, and the others wait even longer for a core (seen: no process of three nodes became ready for minutes).
+ * A process that has not sent READY=1 by then is killed. The limit is generous, because a process that is killed early
+ * starts over and delays the others even more (observed: no process on three nodes became ready for minutes).
  */
 const READY_DEADLINE_MS = 60_000;
 const LOG_TAIL_LINES = 3;
@@ -28,20 +28,20 @@ const PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
 export interface ServiceReport {
   readonly service: string;
   readonly what: 'up' | 'crashed' | 'gaveUp' | 'overdue' | 'cannotPrepare';
-  /** Why, and the end of its log where it went wrong. */
+  /** The reason and, for a failure, the last lines of the service's log. */
   readonly detail: string;
 }
 
 export interface SupervisorOptions {
   readonly clock: Clock;
-  /** Folder of one log file per service. */
+  /** Folder with one log file per service. */
   readonly logs: string;
   /** Folder of the notification sockets. */
   readonly sockets: string;
   readonly onReport: (report: ServiceReport) => void;
-  /** Open files that the machine allows at most; a service that wants more gets these. */
+  /** The machine's hard limit on open files. Higher service limits are capped to it. */
   readonly openFilesHardMax: number;
-  /** Numeric ids of a user and a group. */
+  /** Resolves a user and a group to numeric IDs. */
   readonly findIds: (user: string, group: string) => { readonly uid: number; readonly gid: number };
 }
 
@@ -93,12 +93,12 @@ class SupervisedService {
   handle(event: ServiceEvent): void {
     const step = nextServiceState(this.#state, event, this.spec, this.#options.clock.monotonicMs());
     this.#state = step.state;
-    for (const effect of step.effects) this.#carryOut(effect);
+    for (const effect of step.effects) this.#execute(effect);
     for (const waiter of [...this.#waiters]) waiter();
   }
 
   /** Resolves once the service is in one of the states. */
-  reach(...names: readonly ServiceState['name'][]): Promise<void> {
+  waitForState(...names: readonly ServiceState['name'][]): Promise<void> {
     return new Promise((resolve) => {
       const check = (): void => {
         if (!names.includes(this.#state.name)) return;
@@ -110,7 +110,7 @@ class SupervisedService {
     });
   }
 
-  /** Also one that rests because it failed too often. */
+  /** Restarts the service, even from the Failed state. */
   async restart(): Promise<void> {
     await this.stop();
     this.handle({ type: 'start' });
@@ -122,12 +122,12 @@ class SupervisedService {
     const killTimer = this.#options.clock.schedule(stopTimeoutSeconds * 1000, () =>
       this.#child?.kill('SIGKILL'),
     );
-    await this.reach('Stopped', 'Failed');
+    await this.waitForState('Stopped', 'Failed');
     killTimer.cancel();
     this.#receiver?.close();
   }
 
-  #carryOut(effect: ServiceEffect): void {
+  #execute(effect: ServiceEffect): void {
     switch (effect.type) {
       case 'spawn':
         void this.#start();
@@ -153,11 +153,11 @@ class SupervisedService {
     }
   }
 
-  /** Prepares and starts the process; whatever goes wrong counts as its end. Never rejects. */
+  /** Prepares and starts the process. Any failure counts as an exit. Never rejects. */
   async #start(): Promise<void> {
     try {
       const notifySocket = await this.#prepare();
-      // A stop may have come while it was being prepared.
+      // A stop may have been requested during preparation.
       if (this.#state.name === 'Starting') await this.#spawn(notifySocket);
       else this.handle({ type: 'exited', how: 'stopped before its start' });
     } catch (error) {
@@ -166,16 +166,20 @@ class SupervisedService {
     }
   }
 
-  /** @returns the path of its notification socket. @throws the system's error, COMMAND_FAILED */
+  /**
+   * Creates the service's folders, runs its prepare commands and opens its notification socket.
+   * @returns The path of the notification socket.
+   * @throws A system error or COMMAND_FAILED.
+   */
   async #prepare(): Promise<string> {
     const { spec } = this;
     for (const { path, mode, owner, group } of spec.directories) {
-      // Folders on the way stay open for every user; only the last one is the service's own.
+      // Parent folders stay accessible to all users; only the last one belongs to the service.
       await mkdir(dirname(path), { recursive: true, mode: 0o755 });
       await mkdir(path, { recursive: true, mode });
       const { uid, gid } = this.#options.findIds(owner, group);
       await chown(path, uid, gid);
-      // mkdir leaves out set-group-id, and what the umask takes away.
+      // mkdir ignores the set-group-ID bit and applies the umask.
       await chmod(path, mode);
     }
     for (const command of spec.prepare) await run(command, { clock: this.#options.clock });
@@ -192,7 +196,7 @@ class SupervisedService {
     return this.#receiver.socketPath;
   }
 
-  /** @throws the system's error when its log cannot be opened */
+  /** @throws A system error if the log file cannot be opened. */
   async #spawn(notifySocket: string): Promise<void> {
     const log = await open(this.logPath, 'a');
     const [program, ...args] = this.#wrapped();
@@ -247,12 +251,12 @@ class SupervisedService {
 
   async #cleanUp(): Promise<void> {
     for (const command of this.spec.cleanUp) {
-      // What cannot be cleaned up is tried again by `prepare`, whose failure is reported.
+      // `prepare` retries a failed cleanup and reports its own failure.
       await run(command, { clock: this.#options.clock }).catch(() => undefined);
     }
   }
 
-  /** The command with its limits and under its own user. */
+  /** Returns the command wrapped with the service's limits and user. */
   #wrapped(): Command {
     const { openFilesMax, niceness, user, group, moreGroups, capabilities, command } = this.spec;
     const openFiles = Math.min(openFilesMax ?? Infinity, this.#options.openFilesHardMax);
@@ -287,24 +291,24 @@ export class Supervisor {
     this.#services = new Map(specs.map((spec) => [spec.name, new SupervisedService(spec, options)]));
   }
 
-  /** Starts every service once those it names are up. Resolves when each is up or given up. */
+  /** Starts each service once its dependencies are up. Resolves when every service is up or has been given up. */
   async start(): Promise<void> {
     await Promise.all(
       [...this.#services.values()].map(async (service) => {
         const before = service.spec.after.flatMap((name) => this.#services.get(name) ?? []);
-        await Promise.all(before.map((other) => other.reach('Up', 'Failed')));
+        await Promise.all(before.map((other) => other.waitForState('Up', 'Failed')));
         service.handle({ type: 'start' });
-        await service.reach('Up', 'Failed');
+        await service.waitForState('Up', 'Failed');
       }),
     );
   }
 
-  /** Stops every service, the last started first. */
+  /** Stops all services in reverse order. */
   async stop(): Promise<void> {
     for (const service of [...this.#services.values()].reverse()) await service.stop();
   }
 
-  /** Resolves when its process has been asked to start; nothing for a service that there is not. */
+  /** Restarts a service and resolves once its start has been requested. Unknown services are ignored. */
   async restart(name: string): Promise<void> {
     await this.#services.get(name)?.restart();
   }
@@ -318,8 +322,8 @@ export class Supervisor {
   }
 
   /**
-   * Process ids of a service and of everything it has started, itself first.
-   * @throws RangeError when there is no such service
+   * Returns the PID of a service followed by the PIDs of its descendants.
+   * @throws RangeError if there is no such service.
    */
   async pidsOf(name: string): Promise<readonly number[]> {
     const service = this.#services.get(name);

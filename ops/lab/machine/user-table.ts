@@ -1,6 +1,6 @@
 /**
- * Unix users of a machine. Packages have made some on the host; the others exist only in the machine's own copy of
- * /etc, so that the box leaves no user behind.
+ * Unix users of a machine. Some exist on the host, created by packages. The others are added only to the machine's own
+ * overlay of /etc, so the lab leaves no users behind.
  */
 import { readFile } from 'node:fs/promises';
 
@@ -10,11 +10,11 @@ interface Identity {
 }
 
 export interface UserTable {
-  /** @throws RangeError for a user or group that the table was not opened for */
+  /** @throws RangeError for an unknown user or group. */
   findIds(user: string, group: string): { readonly uid: number; readonly gid: number };
 }
 
-/** Above what Debian gives to people and packages (adduser: 100-999 and 1000-59999). */
+/** Above the ranges that Debian assigns to packages and users (adduser: 100-999 and 1000-59999). */
 const FIRST_ID = 64_000;
 
 function idsByName(text: string): Map<string, number> {
@@ -26,7 +26,10 @@ function idsByName(text: string): Map<string, number> {
   );
 }
 
-/** @param append called with /etc/passwd and /etc/group and the lines to add, for those that do not exist yet */
+/**
+ * Reads the user and group tables and adds the identities that are missing.
+ * @param append Called with /etc/passwd or /etc/group and the line to add.
+ */
 export async function openUserTable(
   append: (path: string, text: string) => Promise<void>,
   identities: readonly Identity[],

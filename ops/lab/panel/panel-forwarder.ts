@@ -1,7 +1,7 @@
 /**
- * The way from the host to the panel of a box: listeners on the host pass to a Unix socket, behind which a process in
- * the hub's namespace passes on to the service addresses (panel-hub-main.ts). No interface, route or rule of the host
- * is touched.
+ * Forwards connections from the host to the panel of a lab site. Host listeners forward to a Unix socket, from which a
+ * process in the hub namespace (panel-hub-main.ts) forwards to the service addresses. No host interface, route or rule
+ * is changed.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,9 +10,9 @@ import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { opsErrors } from '../../errors.js';
 import { diesWithParent, inNamespace } from '../shell.js';
-import { createRelay } from './relay.js';
+import { createStreamProxy } from './stream-proxy.js';
 
-/** What panel-hub-main.ts is started with. */
+/** The argument of panel-hub-main.ts. */
 export interface PanelHubArguments {
   readonly socket: string;
   /** Service addresses, tried in this order. */
@@ -31,7 +31,7 @@ export interface PanelForwarderOptions {
 export interface PanelListen {
   readonly address: string;
   readonly port: number;
-  /** When the port is taken, may it be one of the next? */
+  /** Whether the following ports may be tried if this one is in use. */
   readonly mayMove: boolean;
 }
 
@@ -55,8 +55,9 @@ export class PanelForwarder {
   }
 
   /**
-   * @returns where it listens, in the order of `listen`
-   * @throws LAB_BAD_ARGUMENT when it cannot listen there
+   * Starts the hub process and the host listeners.
+   * @returns The panel URLs, in the order of `listen`.
+   * @throws LAB_BAD_ARGUMENT if an address cannot be bound.
    */
   async open(): Promise<readonly string[]> {
     await this.#spawn();
@@ -65,7 +66,7 @@ export class PanelForwarder {
     return urls;
   }
 
-  /** Idempotent. */
+  /** Closes the listeners and connections, and stops the hub process. Idempotent. */
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const socket of this.#sockets) socket.destroy();
@@ -78,7 +79,9 @@ export class PanelForwarder {
     await ended;
   }
 
-  /** Resolves when it listens, or has ended; one that ends is started again. Never rejects. */
+  /**
+   * Starts the hub process and restarts it whenever it exits. Resolves when it listens or has exited; never rejects.
+   */
   async #spawn(): Promise<void> {
     const { hubNamespace, hub, nodeProgram, clock } = this.#options;
     const command = [nodeProgram, '--enable-source-maps', PROGRAM, JSON.stringify(hub)];
@@ -96,7 +99,7 @@ export class PanelForwarder {
         });
       };
       child.once('exit', end);
-      // Such as too many processes: as good as ended.
+      // A spawn failure, such as too many processes, counts as an exit.
       child.on('error', end);
       child.stdout.once('data', () => {
         resolve();
@@ -108,7 +111,7 @@ export class PanelForwarder {
     const last = mayMove ? port + PORTS_TRIED : port;
     let problem = '';
     for (let candidate = port; candidate <= last; candidate += 1) {
-      const server = createRelay({
+      const server = createStreamProxy({
         targets: [{ path: this.#options.hub.socket }],
         refusal: REFUSAL,
         clock: this.#options.clock,
@@ -133,7 +136,7 @@ export class PanelForwarder {
 
   #adopt(server: Server): void {
     this.#servers.push(server);
-    // Such as too many open files: whoever connects is turned away, and the box goes on.
+    // An accept error, such as too many open files, drops that connection but must not stop the lab site.
     server.on('error', () => undefined);
     server.on('connection', (socket) => {
       this.#sockets.add(socket);

@@ -1,6 +1,6 @@
 /**
- * Traffic of the demonstration hospital: phones and carrier that really send audio. Whether somebody is answered is
- * told by what is heard, never by what was signalled. Its faults end calls, not the box.
+ * Generates traffic for the demonstration hospital, with phones and a carrier that send real audio. A call counts as
+ * answered by its audio, never by signalling. Errors here end calls, not the lab site.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
@@ -12,7 +12,7 @@ import { UaFarm } from '../../softphone/ua-farm.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
 
-interface SeatFacts {
+interface SeatStatus {
   readonly extension: string;
   readonly state: string;
   readonly isReachable: boolean;
@@ -32,29 +32,31 @@ export interface TrafficOptions {
   readonly settings: TrafficSettings;
   /** Service addresses by node. */
   readonly addresses: Readonly<Record<string, string>>;
-  /** Phones of a LAN outside may join. */
+  /** Whether phones on an external LAN may register. */
   readonly hasGuests: boolean;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly say: (sentence: string) => void;
 }
 
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 const SIP_PORT = 5060;
 const CARRIER_HZ = 900;
-/** Phones have tones above the carrier's, voices and music below. */
+/** Phone tones lie above the carrier's tone; prompts and music on hold lie below it. */
 const PHONE_HZ_BASE = 1000;
 const PHONES_FIRST_HOST = 100;
 const CARRIER_ADDRESS = '10.77.0.20';
-/** Numbers of the demonstration hospital begin like this. */
-const HOUSE_PREFIX = '+861065129';
+/** Prefix of the demonstration hospital's numbers. */
+const HOSPITAL_PREFIX = '+861065129';
 const ANSWER_MS = { min: 1200, max: 3500 };
-/** What an outside number does when somebody tries it. */
+/** Answer policy of external numbers. */
 const ANSWER = { kind: 'answer', afterMs: ANSWER_MS.min } as const;
-const WRITE_UP_MS = 5000;
-/** When nobody calls, the phones behind this one are left to whoever tries the box with his own. */
-const LAST_COLLEAGUE = 8004;
-/** Left to phones that join while patients call: of reception, which is open at any hour. */
+const WRAP_UP_MS = 5000;
+/** Without simulated callers, the extensions above this one are left free for the user's own phones. */
+const LAST_SIMULATED_EXTENSION = 8004;
+/**
+ * Extensions left free for external phones while simulated calls run. They belong to reception, which is always open.
+ */
 const GUESTS = ['8005', '8006'];
 
 export class HospitalTraffic {
@@ -69,27 +71,27 @@ export class HospitalTraffic {
   readonly #emergencyWaitsMs: number[] = [];
   #made = 0;
   #isStopped = false;
-  #isAway = false;
+  #isFailing = false;
 
   constructor(options: TrafficOptions) {
     this.#options = options;
   }
 
-  /** @returns a sentence about who is there */
+  /** Starts the phones, the carrier and the call generator, and returns a one-line summary. */
   async start(): Promise<string> {
     const { box, clock, addresses } = this.#options;
     const farm = (id: string): Promise<UaFarm> => UaFarm.start(getSpace(box.plan, id).namespace, clock);
     [this.#phones, this.#trunk] = await Promise.all([farm('phones'), farm('trunk')]);
-    const seats = (await this.#askSeats()).filter(({ extension }) => this.#isStaffed(extension));
-    for (const seat of seats) await this.#plugIn(seat);
+    const seats = (await this.#querySeats()).filter(({ extension }) => this.#isStaffed(extension));
+    for (const seat of seats) await this.#startPhone(seat);
     for (const [index, [node, address]] of Object.entries(addresses).entries()) {
       await this.#trunk.open({
         agent: `carrier-${node}`,
         address: CARRIER_ADDRESS,
         port: SIP_PORT + index * 10,
         hz: CARRIER_HZ,
-        // An emergency of the hospital rings outside until a seat takes it.
-        policy: { kind: 'return', prefix: HOUSE_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
+        // An emergency call from the hospital keeps ringing at the carrier until a seat answers it.
+        policy: { kind: 'return', prefix: HOSPITAL_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
         server: { address, port: SIP_PORT },
       });
     }
@@ -103,7 +105,7 @@ export class HospitalTraffic {
   }
 
   #isStaffed(extension: string): boolean {
-    if (!this.#hasCallers) return Number(extension) <= LAST_COLLEAGUE;
+    if (!this.#hasCallers) return Number(extension) <= LAST_SIMULATED_EXTENSION;
     return !this.#options.hasGuests || !GUESTS.includes(extension);
   }
 
@@ -125,7 +127,7 @@ export class HospitalTraffic {
     };
   }
 
-  async #plugIn({ extension, dispatchNode }: SeatFacts): Promise<void> {
+  async #startPhone({ extension, dispatchNode }: SeatStatus): Promise<void> {
     const { addresses, rng } = this.#options;
     const phones = this.#phones;
     const server = addresses[dispatchNode];
@@ -142,11 +144,11 @@ export class HospitalTraffic {
       policy: { kind: 'answer', afterMs: rng.integer(ANSWER_MS.min, ANSWER_MS.max) },
     });
     await phones.register(extension);
-    const callTaker = `10${extension.slice(2)}`;
-    await this.#dial(extension, `*11*${callTaker}*${examplePin(callTaker)}#`);
+    const agent = `10${extension.slice(2)}`;
+    await this.#dial(extension, `*11*${agent}*${examplePin(agent)}#`);
   }
 
-  /** The house says what came of it and hangs up. */
+  /** Dials a feature code. The appliance announces the result and hangs up. */
   async #dial(extension: string, code: string): Promise<void> {
     await this.#phones?.call(extension, code);
   }
@@ -163,48 +165,48 @@ export class HospitalTraffic {
     while (!this.#isStopped) {
       const nowMs = clock.monotonicMs();
       if (this.#hasCallers && nowMs >= ordinaryMs) {
-        await this.#quietly(() => this.#place(plans.ordinary));
+        await this.#tolerateErrors(() => this.#placeCall(plans.ordinary));
         plans.ordinary = planOrdinaryCall(settings, rng, (this.#made += 1));
         ordinaryMs = nowMs + plans.ordinary.afterMs;
       }
       if (this.#hasCallers && nowMs >= emergencyMs) {
-        await this.#quietly(() => this.#place(plans.emergency));
+        await this.#tolerateErrors(() => this.#placeCall(plans.emergency));
         plans.emergency = planEmergency(settings, rng, (this.#made += 1));
         emergencyMs = nowMs + plans.emergency.afterMs;
       }
-      await this.#quietly(() => this.#look());
-      await clock.sleep(LOOK_EVERY_MS);
+      await this.#tolerateErrors(() => this.#poll());
+      await clock.sleep(POLL_INTERVAL_MS);
     }
   }
 
-  async #place(plan: PlannedCall): Promise<void> {
+  async #placeCall(plan: PlannedCall): Promise<void> {
     const id = await this.#trunk?.call(`carrier-${plan.node}`, plan.dialled, plan.number);
     if (id === undefined) return;
     const sinceMs = this.#options.clock.monotonicMs();
     this.#callers.set(id, { plan, id, sinceMs, talkingSinceMs: undefined, isTransferAsked: false });
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     for (const report of (await this.#trunk?.allCalls()) ?? []) {
       const caller = this.#callers.get(report.id);
-      if (caller !== undefined) await this.#attend(caller, report);
+      if (caller !== undefined) await this.#advanceCaller(caller, report);
     }
-    await this.#trunk?.order({ do: 'forgetEnded' });
-    await this.#phones?.order({ do: 'forgetEnded' });
-    await this.#writeUp();
+    await this.#trunk?.command({ do: 'forgetEnded' });
+    await this.#phones?.command({ do: 'forgetEnded' });
+    await this.#completeWrapUps();
   }
 
-  async #attend(caller: Caller, { progress, times, audio, endedBy }: CallReport): Promise<void> {
+  async #advanceCaller(caller: Caller, { progress, times, audio, endedBy }: CallReport): Promise<void> {
     const { plan, id, sinceMs } = caller;
     const nowMs = this.#options.clock.monotonicMs();
-    // A voice has many tones; a phone keeps to its own.
-    const person = audio.heard.find(
+    // Prompts vary in frequency, whereas a phone sends one constant tone.
+    const agentTone = audio.heard.find(
       ({ hz }, index) => hz > PHONE_HZ_BASE && audio.heard[index + 1]?.hz === hz,
     );
-    if (caller.talkingSinceMs === undefined && person !== undefined) {
+    if (caller.talkingSinceMs === undefined && agentTone !== undefined) {
       caller.talkingSinceMs = nowMs;
-      this.#waitsMs.push(person.atMs - (times.invite ?? person.atMs));
-      if (plan.isEmergency) this.#emergencyWaitsMs.push(person.atMs - (times.invite ?? person.atMs));
+      this.#waitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
+      if (plan.isEmergency) this.#emergencyWaitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
     }
     if (progress === 'over') {
       this.#callers.delete(id);
@@ -222,10 +224,10 @@ export class HospitalTraffic {
   async #hangUp({ id }: Caller, how: 'ended' | 'gaveUp'): Promise<void> {
     this.#callers.delete(id);
     this.#counts[how] += 1;
-    await this.#trunk?.order({ do: 'hangUp', call: id });
+    await this.#trunk?.command({ do: 'hangUp', call: id });
   }
 
-  /** To a colleague at the same node who is ready. */
+  /** Transfers the call to a ready agent on the same node. */
   async #transfer(caller: Caller): Promise<void> {
     caller.isTransferAsked = true;
     const call = (await this.#phones?.allCalls())?.find(
@@ -236,14 +238,14 @@ export class HospitalTraffic {
         node === caller.plan.node && state === 'ready' && Number(extension) > 8004,
     );
     if (call === undefined || colleague === undefined) return;
-    await this.#phones?.order({ do: 'refer', call: call.id, to: colleague.extension });
+    await this.#phones?.command({ do: 'refer', call: call.id, to: colleague.extension });
     this.#counts.transferred += 1;
   }
 
-  /** Each call-taker notes something, and is ready again. */
-  async #writeUp(): Promise<void> {
+  /** Enters a disposition for each agent in wrap-up, which makes the agent ready again. */
+  async #completeWrapUps(): Promise<void> {
     const nowMs = this.#options.clock.monotonicMs();
-    this.#seats = (await this.#askSeats()).map(({ dispatchNode, ...seat }) => ({
+    this.#seats = (await this.#querySeats()).map(({ dispatchNode, ...seat }) => ({
       ...seat,
       node: dispatchNode,
     }));
@@ -251,37 +253,37 @@ export class HospitalTraffic {
       if (!this.#isStaffed(extension)) continue;
       if (state !== 'wrapUp') this.#wrapUps.delete(extension);
       else if (!this.#wrapUps.has(extension)) this.#wrapUps.set(extension, nowMs);
-      else if (nowMs - (this.#wrapUps.get(extension) ?? nowMs) > WRITE_UP_MS) {
+      else if (nowMs - (this.#wrapUps.get(extension) ?? nowMs) > WRAP_UP_MS) {
         this.#wrapUps.delete(extension);
         await this.#dial(extension, '*15*1#');
       }
     }
   }
 
-  /** Each node knows best about the seats that it dispatches. */
-  async #askSeats(): Promise<readonly SeatFacts[]> {
+  /** Queries each node for the seats that it dispatches, for which it is authoritative. */
+  async #querySeats(): Promise<readonly SeatStatus[]> {
     const { box, addresses } = this.#options;
     const answers = await Promise.all(
       Object.keys(addresses).map(async (node) => {
         if (!box.isOn(node)) return [];
-        const seats = (await box.askCalls(node, 'seats')) as readonly SeatFacts[];
+        const seats = (await box.requestCallControl(node, 'seats')) as readonly SeatStatus[];
         return seats.filter(({ dispatchNode }) => dispatchNode === node);
       }),
     );
     return answers.flat();
   }
 
-  /** A node that is down makes no exception of the hospital. */
-  async #quietly(act: () => Promise<void>): Promise<void> {
+  /** Runs `act` and reports only the first of consecutive failures, so that a node outage does not stop the traffic. */
+  async #tolerateErrors(act: () => Promise<void>): Promise<void> {
     try {
       await act();
-      this.#isAway = false;
+      this.#isFailing = false;
     } catch (error) {
-      if (!this.#isAway && !this.#isStopped)
+      if (!this.#isFailing && !this.#isStopped)
         this.#options.say(
           `hospital: a node does not answer (${error instanceof Error ? error.message : ''})`,
         );
-      this.#isAway = true;
+      this.#isFailing = true;
     }
   }
 }

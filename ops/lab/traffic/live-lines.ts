@@ -1,4 +1,4 @@
-/** Lines at the end of a terminal that are written anew, with ordinary output above them. */
+/** Maintains continuously redrawn lines at the bottom of a terminal, with ordinary output above them. */
 
 export class LiveLines {
   readonly #write: (text: string) => void;
@@ -7,8 +7,8 @@ export class LiveLines {
   #shown: readonly string[] = [];
 
   /**
-   * @param isTerminal false: lines are never written again, so nothing is shown
-   * @param columns how wide the terminal is now; 0 where it does not say
+   * @param isTerminal If false, lines cannot be redrawn and `show` does nothing.
+   * @param columns Returns the current terminal width, or 0 if unknown.
    */
   constructor(write: (text: string) => void, isTerminal: boolean, columns: () => number) {
     this.#write = write;
@@ -16,14 +16,17 @@ export class LiveLines {
     this.#columns = columns;
   }
 
-  /** @param lines without colours, and each character one column wide */
+  /**
+   * Replaces the live lines.
+   * @param lines Text without colours, in which every character is one column wide.
+   */
   show(lines: readonly string[]): void {
     if (!this.#isTerminal) return;
     this.#write(`${this.#erase()}${lines.map((line) => `${line}\n`).join('')}`);
     this.#shown = lines;
   }
 
-  /** Something that stays. */
+  /** Prints permanent output above the live lines. */
   print(text: string): void {
     const again = this.#shown.map((line) => `${line}\n`).join('');
     this.#write(`${this.#erase()}${text}\n${again}`);
@@ -35,7 +38,7 @@ export class LiveLines {
     return rows === 0 ? '' : `\u001b[${String(rows)}A\u001b[0J`;
   }
 
-  /** A terminal wraps what is too long for it, and does so anew when it is made narrower. */
+  /** A terminal wraps long lines, and wraps them again when it is made narrower. */
   #rowsOf(line: string): number {
     const columns = this.#columns();
     return columns === 0 ? 1 : Math.max(1, Math.ceil(line.length / columns));

@@ -1,8 +1,8 @@
-/** Who calls the demonstration hospital, when, and what for. Pure; the same randomness gives the same day. */
+/** Plans the simulated calls to the demonstration hospital. Pure; the same random sequence gives the same calls. */
 import type { Rng } from '../../../cluster/base/rng.js';
 
 export interface TrafficSettings {
-  /** Mean; they arrive by chance (Poisson), an emergency besides once a minute. 0: nobody calls. */
+  /** Mean rate of Poisson arrivals, plus one emergency call per minute. 0 disables calls. */
   readonly callsPerMinute: number;
   readonly talkMsMean: number;
   readonly nodes: readonly string[];
@@ -12,28 +12,28 @@ export interface PlannedCall {
   readonly afterMs: number;
   readonly node: string;
   readonly dialled: string;
-  /** Of whoever calls; no two calls have the same. */
+  /** The caller's number, unique per call. */
   readonly number: string;
   readonly isEmergency: boolean;
   readonly talkMs: number;
-  /** Who has waited so long hangs up. */
+  /** The caller abandons the call after waiting this long. */
   readonly patienceMs: number;
-  /** The call-taker sends it on to a colleague. */
+  /** Whether the agent transfers the call to a colleague. */
   readonly isTransferred: boolean;
 }
 
-/** The numbers of defaults/example-routing.ts that have people behind them at any hour, with their share. */
+/** The numbers in defaults/example-routing.ts that are staffed around the clock, with their share of the calls. */
 const NUMBERS: readonly (readonly [number: string, share: number])[] = [
   ['01065129000', 0.7],
   ['01065129114', 0.3],
 ];
 const EMERGENCY = '01065129120';
-const EMERGENCY_EVERY_MS = 60_000;
+const EMERGENCY_INTERVAL_MS = 60_000;
 const TRANSFER_SHARE = 0.15;
-const PATIENCE_MS = 90_000;
+const ABANDON_AFTER_MS = 90_000;
 const TALK_MS_MIN = 4000;
 
-/** Exponentially distributed: what is left to wait does not depend on how long one has waited. */
+/** Draws from an exponential (memoryless) distribution with the given mean. */
 export function exponential(rng: Rng, mean: number): number {
   return -mean * Math.log(1 - rng.fraction());
 }
@@ -47,10 +47,13 @@ function pickNumber(rng: Rng): string {
   return NUMBERS[0]?.[0] ?? '';
 }
 
-/** @param made calls planned before */
+/**
+ * Plans the next ordinary call.
+ * @param made Number of calls planned so far.
+ */
 export function planOrdinaryCall(settings: TrafficSettings, rng: Rng, made: number): PlannedCall {
   return {
-    ...someone(settings, rng, made),
+    ...planCaller(settings, rng, made),
     afterMs: exponential(rng, 60_000 / settings.callsPerMinute),
     dialled: pickNumber(rng),
     isEmergency: false,
@@ -60,19 +63,19 @@ export function planOrdinaryCall(settings: TrafficSettings, rng: Rng, made: numb
 
 export function planEmergency(settings: TrafficSettings, rng: Rng, made: number): PlannedCall {
   return {
-    ...someone(settings, rng, made),
-    afterMs: EMERGENCY_EVERY_MS,
+    ...planCaller(settings, rng, made),
+    afterMs: EMERGENCY_INTERVAL_MS,
     dialled: EMERGENCY,
     isEmergency: true,
     isTransferred: false,
   };
 }
 
-function someone({ nodes, talkMsMean }: TrafficSettings, rng: Rng, made: number) {
+function planCaller({ nodes, talkMsMean }: TrafficSettings, rng: Rng, made: number) {
   return {
     node: rng.pick(nodes),
     number: `139${String(made % 100_000_000).padStart(8, '0')}`,
     talkMs: TALK_MS_MIN + exponential(rng, talkMsMean),
-    patienceMs: PATIENCE_MS,
+    patienceMs: ABANDON_AFTER_MS,
   };
 }

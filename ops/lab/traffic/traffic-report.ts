@@ -1,4 +1,4 @@
-/** What has come of the calls, as lines for a terminal. Pure. */
+/** Renders traffic statistics as lines for a terminal. Pure. */
 
 export interface SeatLine {
   readonly node: string;
@@ -12,10 +12,10 @@ export interface TrafficReport {
   readonly talking: number;
   readonly ended: number;
   readonly gaveUp: number;
-  /** Refused, or cut off while somebody talked. */
+  /** Calls that were rejected or dropped. */
   readonly failed: number;
   readonly transferred: number;
-  /** From the INVITE to the first sound of a person, of all that were answered. */
+  /** For each answered call, the time from the INVITE to the agent's first audio. */
   readonly waitsMs: readonly number[];
   readonly emergencyWaitsMs: readonly number[];
   readonly seats: readonly SeatLine[];
@@ -25,7 +25,7 @@ function seconds(ms: number | undefined): string {
   return ms === undefined ? '-' : `${(ms / 1000).toFixed(1)} s`;
 }
 
-/** Nearest rank. */
+/** Nearest-rank percentile. */
 function percentile(values: readonly number[], share: number): number | undefined {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)];
@@ -39,7 +39,7 @@ const SHORT: Readonly<Record<string, string>> = {
   wrapUp: 'wrap-up',
 };
 
-/** As many as fit into a terminal of 80 columns. */
+/** As many as fit into 80 columns. */
 const SEATS_IN_ROW = 4;
 
 function seatRows(seats: readonly SeatLine[], node: string): string[] {
@@ -56,7 +56,7 @@ function seatRows(seats: readonly SeatLine[], node: string): string[] {
   });
 }
 
-/** @returns lines for a terminal of 80 columns: the first two say how many calls there are and were */
+/** Renders the report for an 80-column terminal. The first two lines count current and past calls. */
 export function renderTraffic(report: TrafficReport): readonly string[] {
   const { waiting, talking, ended, gaveUp, failed, transferred, waitsMs, emergencyWaitsMs, seats } = report;
   const nodes = [...new Set(seats.map(({ node }) => node))];

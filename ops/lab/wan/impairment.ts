@@ -1,27 +1,27 @@
 /**
- * What a WAN link does to a packet. Pure: the shuttle asks, then acts.
+ * Decides what a WAN link does to a packet. Pure; the shuttle executes the decision.
  *
- * Order is kept (a packet never overtakes the one before it): leased lines and tunnels jitter without
- * reordering, and a link that reorders would test TCP more than the product.
+ * Packet order is preserved: leased lines and tunnels add jitter without reordering, and a reordering link would test
+ * TCP more than the product.
  */
 import type { Rng } from '../../../cluster/base/rng.js';
 
-/** One link, both directions alike. */
+/** Impairment of one link, the same in both directions. */
 export interface Impairment {
   /** One-way delay in ms; a round trip takes twice this. */
   readonly delayMs: number;
-  /** Added to the delay, uniformly between 0 and this. */
+  /** Upper bound of a uniformly distributed extra delay. */
   readonly jitterMs: number;
-  /** Packets lost, in percent, each for itself. */
+  /** Independent packet loss, in percent. */
   readonly lossPercent: number;
-  /** Nothing passes. */
+  /** Drops all packets. */
   readonly cut: boolean;
 }
 
-/** 30 ms there and back, as between two cities some hundred kilometres apart. */
+/** A 30 ms round trip, as between two cities a few hundred kilometres apart. */
 export const DEFAULT_IMPAIRMENT: Impairment = { delayMs: 15, jitterMs: 0, lossPercent: 0, cut: false };
 
-/** @returns when the packet leaves (same clock as nowMs), or undefined when it is lost */
+/** Returns the packet's departure time on the clock of `nowMs`, or undefined if it is lost. */
 export function decideDeparture(
   link: Impairment,
   lastDepartureMs: number,
@@ -36,7 +36,7 @@ export function decideDeparture(
 
 const LIMITS = { delayMs: 5000, jitterMs: 5000, lossPercent: 100 } as const;
 
-/** @returns the new impairment, or the sentence that says which field is wrong */
+/** Returns the merged impairment, or an error message that names the invalid field. */
 export function mergeImpairment(
   current: Impairment,
   change: Readonly<Record<string, unknown>>,

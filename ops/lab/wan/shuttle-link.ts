@@ -1,4 +1,4 @@
-/** The process that is a WAN link, seen from outside: started, told to change, and asked how it is. */
+/** Controls the shuttle process that emulates a WAN link. */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Clock } from '../../../cluster/base/clock.js';
@@ -12,7 +12,7 @@ interface ShuttleLine {
 }
 
 const ANSWER_DEADLINE_MS = 2000;
-/** Node's start on a machine that starts a whole box at once. */
+/** Allows for Node's start-up on a host that is starting a whole lab site. */
 const READY_DEADLINE_MS = 10_000;
 
 export class ShuttleLink {
@@ -22,7 +22,7 @@ export class ShuttleLink {
   readonly #waiters: ((line: ShuttleLine) => void)[] = [];
   #impairment: Impairment = DEFAULT_IMPAIRMENT;
 
-  /** @param process the shuttle with pipes for its standard input and output, just spawned */
+  /** @param process The newly spawned shuttle, with piped standard input and output. */
   constructor(process: ChildProcess, place: string, clock: Clock) {
     this.#process = process;
     this.#place = place;
@@ -31,21 +31,27 @@ export class ShuttleLink {
     createInterface({ input: process.stdout }).on('line', (line) => {
       this.#waiters.shift()?.(JSON.parse(line) as ShuttleLine);
     });
-    // It may be killed while it is being told something; the missing answer says so.
+    // The process may be killed during a write; the reply timeout reports that.
     process.stdin?.on('error', () => undefined);
   }
 
-  /** What the link does to packets now. */
+  /** The current impairment of the link. */
   get impairment(): Impairment {
     return this.#impairment;
   }
 
-  /** @throws LAB_FAULT_FAILED when the process does not come up */
+  /**
+   * Waits until the shuttle is ready.
+   * @throws LAB_FAULT_FAILED on timeout.
+   */
   async ready(): Promise<void> {
     await this.#nextLine(READY_DEADLINE_MS);
   }
 
-  /** What is not named stays as it is. @throws LAB_FAULT_FAILED */
+  /**
+   * Changes the impairment. Omitted fields keep their values.
+   * @throws LAB_FAULT_FAILED
+   */
   async change(change: Partial<Impairment>): Promise<Impairment> {
     const answer = this.#nextLine();
     this.#process.stdin?.write(`${JSON.stringify(change)}\n`);
@@ -55,11 +61,11 @@ export class ShuttleLink {
     return applied;
   }
 
-  /** Answers come in the order of the changes. */
+  /** Waits for the next reply. Replies arrive in request order. */
   #nextLine(deadlineMs = ANSWER_DEADLINE_MS): Promise<ShuttleLine> {
     return new Promise((resolve, reject) => {
       const timer = this.#clock.schedule(deadlineMs, () => {
-        // The place in the row stays: an answer that comes late must not be taken for the next one's.
+        // The waiter stays queued, so that a late reply is not matched to the next request.
         reject(this.#failed(`no answer within ${String(deadlineMs)} ms`));
       });
       this.#waiters.push((line) => {

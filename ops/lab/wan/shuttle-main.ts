@@ -1,10 +1,10 @@
 /**
- * The WAN of a box, in user space: takes IP packets from the TUN at the site and gives them to the TUN at the
- * other place after a delay, or not at all. One process per link, in the hub's namespace; the TUN ends are
- * socat processes that speak UDP on loopback, because Node cannot open a TUN by itself.
+ * Emulates a WAN link in user space: forwards IP packets between the TUNs of the primary site and another location,
+ * delaying or dropping them. One process runs per link, in the hub namespace. The TUN ends are socat processes that use
+ * UDP on loopback, because Node cannot open a TUN.
  *
- * Arguments: one JSON object {udpPorts, impairment, seed}. Standard input: one impairment change as JSON per line,
- * answered on standard output with {"applied":{...},"counts":{...}}. Ends when its standard input ends.
+ * Argument: one JSON object {udpPorts, impairment, seed}. Reads one JSON impairment change per line from standard input
+ * and replies on standard output with {"applied":{...},"counts":{...}}. Exits when standard input ends.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { createInterface } from 'node:readline';
@@ -19,7 +19,7 @@ interface ShuttleArguments {
   readonly seed: string;
 }
 
-/** Packets held per direction; a link with more in flight drops the newest, as a router's queue does. */
+/** Maximum packets in flight per direction. Further packets are dropped, as in a router's queue. */
 const HELD_MAX = 20_000;
 
 const clock = new RealClock();
@@ -32,7 +32,7 @@ interface Held {
   readonly packet: Buffer;
 }
 
-/** One direction: whatever `inlet` receives leaves through `outlet` towards `targetPort`. */
+/** Forwards one direction: packets received on `inlet` are sent through `outlet` to `targetPort`. */
 function carry(name: string, inlet: Socket, outlet: Socket, targetPort: number): void {
   const rng = seededRng(`${seed}:${name}`);
   const held: Held[] = [];
@@ -42,7 +42,7 @@ function carry(name: string, inlet: Socket, outlet: Socket, targetPort: number):
     isArmed = false;
     const nowMs = clock.monotonicMs();
     let count = 0;
-    // Half a millisecond early is nearer to the truth than waiting for the next timer tick.
+    // Sending half a millisecond early is more accurate than waiting for the next timer tick.
     for (; count < held.length && (held[count]?.atMs ?? Infinity) <= nowMs + 0.5; count += 1) {
       const packet = held[count]?.packet;
       if (packet !== undefined) outlet.send(packet, targetPort, '127.0.0.1');
@@ -76,7 +76,7 @@ async function bindLoopback(port: number): Promise<Socket> {
     recvBufferSize: 4 * 1024 * 1024,
     sendBufferSize: 4 * 1024 * 1024,
   });
-  // A TUN end that restarts refuses a datagram for a moment; that is packet loss and no reason to stop.
+  // A restarting TUN end briefly refuses datagrams. Treat that as packet loss.
   socket.on('error', () => undefined);
   await new Promise<void>((resolve) => {
     socket.bind(port, '127.0.0.1', resolve);

@@ -1,20 +1,23 @@
-/** A box with a hospital of its own and both farms of user agents, for as long as a bench needs it. */
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+/** Runs a lab site with a custom hospital configuration and both user-agent farms for the duration of a benchmark. */
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
+import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import { waitFor } from '../wait.js';
 import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES, SITE_NODES } from './test-box.js';
 
 const PHONE_ADDRESSES = 16;
 
-/** A phone that answers at once and sends nothing, unless `more` says otherwise, and a call-taker who is logged in. */
+/**
+ * Registers the seat's phone and logs its agent in. Unless `more` overrides it, the phone answers immediately and sends
+ * no RTP.
+ */
 export async function staffSeat(
   phones: UaFarm,
-  { extension, node, callTaker }: LargeSeat,
-  more: Partial<AgentOrder> = {},
+  { extension, node, agent }: LargeSeat,
+  more: Partial<OpenUaCommand> = {},
 ): Promise<void> {
   await phones.open({
     agent: extension,
@@ -27,19 +30,19 @@ export async function staffSeat(
   });
   const status = await phones.register(extension, 3600);
   if (status !== 200) throw new Error(`${extension} cannot register: ${String(status)}`);
-  const id = await phones.call(extension, `*11*${callTaker}*${PIN}#`);
-  await waitFor(`${callTaker} is logged in`, async () => {
+  const id = await phones.call(extension, `*11*${agent}*${PIN}#`);
+  await waitFor(`${agent} is logged in`, async () => {
     const { progress } = await phones.report(id);
     return progress === 'up' || progress === 'over';
   });
-  await phones.order({ do: 'hangUp', call: id });
+  await phones.command({ do: 'hangUp', call: id });
 }
 
 export async function staffSeats(phones: UaFarm, seats: number): Promise<void> {
   for (const seat of largeSeats(seats)) await staffSeat(phones, seat);
 }
 
-/** `carrier-a` and `carrier-b`, each of which calls one service address and sends nothing. */
+/** Opens `carrier-a` and `carrier-b`. Each calls one service address and sends no RTP. */
 export async function openCarriers(trunk: UaFarm): Promise<void> {
   for (const [index, node] of SITE_NODES.entries())
     await trunk.open({
@@ -52,7 +55,7 @@ export async function openCarriers(trunk: UaFarm): Promise<void> {
 }
 
 export async function withBenchBox(
-  calls: CallDocuments,
+  calls: CallConfigs,
   use: (box: Box, phones: UaFarm, trunk: UaFarm) => Promise<void>,
 ): Promise<void> {
   const { box } = makeTestBox({ calls });

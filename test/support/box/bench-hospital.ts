@@ -1,4 +1,4 @@
-/** Many short calls through trunk, queue and seat, over both nodes at a steady rate, in which nobody speaks. */
+/** Generates short calls without RTP at a steady rate, through trunk, queue and seat on both nodes. */
 import type { CallReport } from '../../../ops/softphone/ua-call.js';
 import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import { openCarriers, staffSeats } from './bench-box.js';
@@ -8,11 +8,13 @@ const TALK_MS = 2000;
 
 export interface Load {
   readonly callsPerSecond: number;
-  /** Every so many-th call is an emergency. */
+  /** Every nth call is an emergency. */
   readonly emergencyEvery: number;
 }
 
-/** The last of each side, by the number of the caller; of the seats the first that rang. */
+/**
+ * Call reports keyed by caller number: the latest report from the trunk, and the report from the first seat that rang.
+ */
 export interface Reports {
   readonly trunk: ReadonlyMap<string, CallReport>;
   readonly seats: ReadonlyMap<string, CallReport>;
@@ -38,24 +40,24 @@ export class BenchHospital {
     await Promise.all([this.#phones, this.#trunk].map((farm) => farm.takeEnded()));
   }
 
-  /** @returns reports of both sides of the calls that were placed */
+  /** Places calls for `seconds` and returns the reports of both sides. */
   async run({ callsPerSecond, emergencyEvery }: Load, seconds: number): Promise<Reports> {
     const [trunk, seats] = [new Map<string, CallReport>(), new Map<string, CallReport>()];
     const count = callsPerSecond * seconds;
     const startMs = clock.monotonicMs();
     let placed = 0;
-    let lookMs = startMs + 1000;
+    let nextPollMs = startMs + 1000;
     while (placed < count || clock.monotonicMs() < startMs + seconds * 1000 + TALK_MS + 3000) {
       const nowMs = clock.monotonicMs();
       for (; placed < count && nowMs >= startMs + (placed * 1000) / callsPerSecond; placed += 1) {
-        // Emergencies take turns, too.
+        // Emergency calls also alternate between the nodes.
         const node = (placed + Math.floor(placed / emergencyEvery)) % 2 === 0 ? 'a' : 'b';
         const dialled = placed % emergencyEvery === 0 ? '01065129120' : '01065129000';
         const number = `139${String(placed).padStart(8, '0')}`;
         void this.#trunk.call(`carrier-${node}`, dialled, number, { hangUpAfterMs: TALK_MS });
       }
-      if (nowMs > lookMs) {
-        lookMs = nowMs + 1000;
+      if (nowMs > nextPollMs) {
+        nextPollMs = nowMs + 1000;
         await this.#collect(trunk, seats);
       }
       await clock.sleep(1000 / callsPerSecond - ((clock.monotonicMs() - startMs) % (1000 / callsPerSecond)));
@@ -64,7 +66,7 @@ export class BenchHospital {
     return { trunk, seats };
   }
 
-  /** Those that are over; with `isLast` those that never end as well. */
+  /** Collects the reports of ended calls. With `isLast`, also collects those of calls that are still open. */
   async #collect(
     trunk: Map<string, CallReport>,
     seats: Map<string, CallReport>,

@@ -1,6 +1,8 @@
 /**
- * What of a box can still be seen on this machine. Its daemons do not carry its name, but they live in its namespaces:
- * these are remembered while the box runs, because their names go before a process that was forgotten does.
+ * Finds what a lab site has left behind on the host.
+ *
+ * Its daemons can be recognised only by their namespaces. These are recorded while the site runs, because a leaked
+ * process outlives the namespace's name.
  */
 import { readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
@@ -15,7 +17,7 @@ interface ProcessNamespaces {
   readonly processes: string;
 }
 
-/** Has ended, and its parent has not asked how: where process 1 is no real init that lasts for ever. */
+/** Checks for an exited process that has not been reaped. Where PID 1 is not a real init, it stays a zombie forever. */
 async function isZombie(pid: string): Promise<boolean> {
   const status = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ') Z');
   return /^ Z/.test(status.slice(status.lastIndexOf(')') + 1));
@@ -36,12 +38,16 @@ export class BoxTraces {
   readonly #marks: readonly string[];
   readonly #known = new Set<string>();
 
-  /** @param nodeId only of this node of the box */
+  /** @param nodeId Restricts the search to this node. */
   constructor(boxId: string, nodeId = '') {
     this.#marks = [`wl-${boxId}-${nodeId}`, `wardline-lab/${boxId}/${nodeId}`];
   }
 
-  /** Call while the box runs, and again before its end when a node was booted meanwhile. @returns namespaces known */
+  /**
+   * Records the site's namespaces. Call it while the site runs, and again before stopping it if a node has booted
+   * since.
+   * @returns The number of known namespaces.
+   */
   async remember(): Promise<number> {
     const [prefix = ''] = this.#marks;
     const names = (await readdir(NAMESPACES).catch(() => [])).filter((name) => name.startsWith(prefix));
@@ -60,7 +66,7 @@ export class BoxTraces {
     return [...(await this.findNamed()), ...(await this.findProcesses())];
   }
 
-  /** Named namespaces, mounts, loop devices, folders, and processes that carry the name. */
+  /** Lists the named namespaces, mounts, loop devices, directories and processes that contain the site's name. */
   async findNamed(): Promise<readonly string[]> {
     const words =
       'ip netns list; mount; losetup --all; ps -eo args; ls -d /var/tmp/wardline-lab/*/ 2>/dev/null || true';
@@ -68,7 +74,10 @@ export class BoxTraces {
     return text.split('\n').filter((line) => this.#marks.some((mark) => line.includes(mark)));
   }
 
-  /** In what was remembered. Before another box is started: the kernel gives the number of an ended namespace to the next. */
+  /**
+   * Lists the processes in the recorded namespaces. Call it before starting another lab site, because the kernel reuses
+   * namespace inode numbers.
+   */
   async findProcesses(): Promise<readonly string[]> {
     const found = (await findProcesses()).filter(
       ({ net, processes }) => this.#known.has(net) || this.#known.has(processes),

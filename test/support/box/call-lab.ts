@@ -1,10 +1,10 @@
-/** A box with phones and the carrier in it, and what tests ask about who hears whom. */
+/** A lab site with phones and a carrier, plus helpers for checking audio between the parties. */
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import type { CallReport } from '../../../ops/softphone/ua-call.js';
 import { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
+import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, type Sound, untilHeard } from './hearing.js';
@@ -14,20 +14,20 @@ import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from '.
 export { CARRIER_HZ };
 
 export interface Phone {
-  /** Also the name of its agent, and its number. */
+  /** The extension, which is also the name of the phone's user agent. */
   readonly extension: string;
   readonly hz: number;
 }
 
-/** One side of a call, and its tone. */
+/** One party of a call and the tone that it sends. */
 export type Party = readonly [farm: UaFarm, agent: string, call: string, hz: number];
 
-/** Each with a tone of its own; apart from the carrier's. */
+/** Returns the tone of an extension, which differs from those of other phones and of the carrier. */
 function toneOf(extension: string): number {
   return 1000 + (Number(extension) % 100) * 100;
 }
 
-/** At an agent that is called. */
+/** Returns true for an incoming call that is ringing. */
 export function rings({ progress, isIncoming }: CallReport): boolean {
   return isIncoming && progress === 'ringing';
 }
@@ -47,7 +47,7 @@ export class CallLab {
     this.trunk = trunk;
   }
 
-  /** Brings up the box, and takes all of it down with the test. */
+  /** Starts the lab site and both farms, and stops them when the test ends. */
   static async start(t: TestContext, box: Box): Promise<CallLab> {
     t.defer(() => box.stop());
     await box.start();
@@ -67,8 +67,8 @@ export class CallLab {
     await Promise.all([this.phones.stop(), this.trunk.stop()]);
   }
 
-  /** A phone that is registered, and rings unless told otherwise. */
-  async plugIn(extension: string, more: Partial<AgentOrder> = {}, node: SiteNodeId = 'a'): Promise<Phone> {
+  /** Opens and registers a phone. It rings on incoming calls unless `more` sets another policy. */
+  async plugIn(extension: string, more: Partial<OpenUaCommand> = {}, node: SiteNodeId = 'a'): Promise<Phone> {
     const hz = toneOf(extension);
     await this.phones.open({
       agent: extension,
@@ -83,21 +83,24 @@ export class CallLab {
     return { extension, hz };
   }
 
-  /** Hangs up when the house has answered: what was dialled is done then. @returns the status */
+  /**
+   * Dials a feature code and hangs up after the final response, by which time the code has been executed.
+   * @returns The SIP status code.
+   */
   async dialCode(phone: Phone, code: string): Promise<number> {
     const id = await this.phones.call(phone.extension, code);
     const hasAnswer = ({ progress }: CallReport): boolean => progress === 'up' || progress === 'over';
     const { status } = await this.until(this.phones, phone.extension, id, hasAnswer, `${code} is answered`);
-    await this.phones.order({ do: 'hangUp', call: id });
+    await this.phones.command({ do: 'hangUp', call: id });
     return status;
   }
 
-  async logIn(phone: Phone, callTakerId: string): Promise<void> {
-    const status = await this.dialCode(phone, `*11*${callTakerId}*${examplePin(callTakerId)}#`);
-    assert.is(status, 200, `${callTakerId} logs in at ${phone.extension}`);
+  async logIn(phone: Phone, agentId: string): Promise<void> {
+    const status = await this.dialCode(phone, `*11*${agentId}*${examplePin(agentId)}#`);
+    assert.is(status, 200, `${agentId} logs in at ${phone.extension}`);
   }
 
-  async openCarrier(more: Partial<AgentOrder> = {}, node: SiteNodeId = 'a'): Promise<void> {
+  async openCarrier(more: Partial<OpenUaCommand> = {}, node: SiteNodeId = 'a'): Promise<void> {
     await this.trunk.open({
       agent: 'carrier',
       user: 'carrier',
@@ -109,7 +112,7 @@ export class CallLab {
     });
   }
 
-  /** The last call of an agent that fits. */
+  /** Waits until a call of a user agent satisfies `fits`. Checks the most recent call if `id` is undefined. */
   async until(
     farm: UaFarm,
     agent: string,
@@ -129,71 +132,75 @@ export class CallLab {
     );
   }
 
-  /** Both hear each other, and nobody else. */
-  async talk(one: Party, other: Party): Promise<void> {
+  /** Waits until each party hears the other and nothing else. */
+  async waitForTwoWayAudio(one: Party, other: Party): Promise<void> {
     await Promise.all([
       this.hears(one[0], one[1], one[2], other[3]),
       this.hears(other[0], other[1], other[2], one[3]),
     ]);
   }
 
-  /** The party hears this tone now, and nothing else for half a second. */
+  /** Waits until the party has heard only this sound for half a second. */
   hears(farm: UaFarm, agent: string, id: string, sound: Sound): Promise<void> {
     return untilHeard(farm, id, sound, agent);
   }
 
-  /** What call control of a node answers. */
-  async ask<T>(node: SiteNodeId, method: string, params: Readonly<Record<string, unknown>> = {}): Promise<T> {
-    return (await this.#box.askCalls(node, method, params)) as T;
+  /** Sends an RPC request to call control on a node and returns the result. */
+  async request<T>(
+    node: SiteNodeId,
+    method: string,
+    params: Readonly<Record<string, unknown>> = {},
+  ): Promise<T> {
+    return (await this.#box.requestCallControl(node, method, params)) as T;
   }
 
-  /** Everybody hangs up, rings when called, and is ready: nothing of a test is left for the next one. */
-  async calm(phones: readonly Phone[], node: SiteNodeId = 'a'): Promise<void> {
+  /** Resets the lab for the next test: hangs up all calls, sets the phones to ring and makes logged-in agents ready. */
+  async reset(phones: readonly Phone[], node: SiteNodeId = 'a'): Promise<void> {
     for (const farm of [this.phones, this.trunk])
       for (const { id, progress } of await farm.allCalls())
-        if (progress !== 'over') await farm.order({ do: 'hangUp', call: id });
+        if (progress !== 'over') await farm.command({ do: 'hangUp', call: id });
     await this.endCallbacks(node);
-    for (const farm of [this.phones, this.trunk]) await farm.order({ do: 'forgetEnded' });
-    const seats = await this.ask<readonly { extension: string; state: string }[]>(node, 'seats');
+    for (const farm of [this.phones, this.trunk]) await farm.command({ do: 'forgetEnded' });
+    const seats = await this.request<readonly { extension: string; state: string }[]>(node, 'seats');
     for (const phone of phones) {
-      await this.phones.order({ do: 'policy', agent: phone.extension, policy: { kind: 'ring' } });
+      await this.phones.command({ do: 'policy', agent: phone.extension, policy: { kind: 'ring' } });
       const state = seats.find(({ extension }) => extension === phone.extension)?.state;
       if (state !== 'ready' && state !== 'loggedOut') await this.dialCode(phone, '*13');
     }
   }
 
-  /** Rows of the store, as the leader has them. */
+  /** Queries the store with strong consistency. */
   query(sql: string, node: SiteNodeId = 'a'): Promise<Rows> {
     return queryStore((words) => this.#box.runIn('his', words), sql, node);
   }
 
-  /** As findClosedRecords. */
+  /** See `findClosedRecords`. */
   closedRecords(digits: string, calls: number, node: SiteNodeId): Promise<Rows> {
     return findClosedRecords((sql) => this.query(sql, node), digits, calls);
   }
 
-  /** No call is left on the node, and nobody is called back whom a test has left as an emergency without an answer. */
+  /** Waits until the node has no calls, then cancels the callbacks created by unanswered emergency calls. */
   async endCallbacks(node: SiteNodeId = 'a'): Promise<void> {
-    await this.isQuiet(node);
-    interface Kept {
+    await this.waitUntilIdle(node);
+    interface QueueEntryView {
       readonly callId: string;
       readonly mediaNode: SiteNodeId;
       readonly callback?: object;
     }
-    const waiting = await this.ask<readonly Kept[]>(node, 'queue');
+    const waiting = await this.request<readonly QueueEntryView[]>(node, 'queue');
     const kept = waiting.filter(({ callback }) => callback !== undefined);
-    for (const { callId: call, mediaNode } of kept) await this.ask(mediaNode, 'endCallback', { call });
+    for (const { callId: call, mediaNode } of kept) await this.request(mediaNode, 'endCallback', { call });
     if (kept.length === 0) return;
-    await waitFor('no phone rings for them', async () => {
+    await waitFor('no phone rings for a cancelled callback', async () => {
       const ringing = (await this.phones.allCalls()).filter(({ progress }) => progress === 'ringing');
       return ringing.length === 0 || notYet(ringing);
     });
   }
 
-  /** No call is left on the node. */
-  async isQuiet(node: SiteNodeId = 'a'): Promise<void> {
-    await waitFor('no call is left', async () => {
-      const calls = await this.ask<readonly unknown[]>(node, 'calls');
+  /** Waits until the node has no calls. */
+  async waitUntilIdle(node: SiteNodeId = 'a'): Promise<void> {
+    await waitFor('no calls remain', async () => {
+      const calls = await this.request<readonly unknown[]>(node, 'calls');
       return calls.length === 0 || notYet(calls);
     });
   }

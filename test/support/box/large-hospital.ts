@@ -1,17 +1,20 @@
-/** A hospital with many seats, for benches: half of them at each node, nothing to write up. */
+/**
+ * A hospital configuration with many seats, for benchmarks. Half of the seats belong to each node, and there is no
+ * wrap-up.
+ */
 import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
 import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { hashPin, makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
 import type { SiteNodeId } from './test-box.js';
 
 export interface LargeSeat {
   readonly extension: string;
-  readonly callTaker: string;
+  readonly agent: string;
   readonly node: SiteNodeId;
 }
 
@@ -23,13 +26,17 @@ const COST = { N: 1024, r: 8, p: 1 };
 export function largeSeats(count: number): readonly LargeSeat[] {
   return Array.from({ length: count }, (_, index) => ({
     extension: String(FIRST + index),
-    callTaker: String(1001 + index),
+    agent: String(1001 + index),
     node: index % 2 === 0 ? 'a' : 'b',
   }));
 }
 
-/** @param emergencySeats so many of each node take emergencies as well @param more of the telephony document */
-export function largeHospital(count: number, emergencySeats: number, more: object = {}): CallDocuments {
+/**
+ * Builds the routing and telephony configuration for `count` seats.
+ * @param emergencySeats Number of seats per node that also take emergency calls.
+ * @param more Overrides for the telephony configuration.
+ */
+export function largeHospital(count: number, emergencySeats: number, more: object = {}): CallConfigs {
   const departments = exampleRouting.departments.map(({ id, names }) => ({ id, names }));
   const routing = parseRouting({ ...exampleRouting, departments });
   const base = exampleTelephony() as { readonly realm: string };
@@ -45,13 +52,13 @@ export function largeHospital(count: number, emergencySeats: number, more: objec
     departments: ['reception', 'emergency'],
     takesEmergencies: index < emergencySeats * 2,
   }));
-  const callTakers = largeSeats(count).map(({ callTaker }) => ({
-    id: callTaker,
-    name: `Call-taker ${callTaker}`,
+  const agents = largeSeats(count).map(({ agent }) => ({
+    id: agent,
+    name: `Call-taker ${agent}`,
     pinHash,
     departments: [],
     skills: [],
   }));
-  const telephony = { ...base, seats, callTakers, wrapUpMs: 0, testCallsEverySeconds: 0, ...more };
+  const telephony = { ...base, seats, agents, wrapUpMs: 0, testCallsEverySeconds: 0, ...more };
   return { routing, telephony: parseTelephony(telephony, { routing, site: parseSite(exampleSite()) }) };
 }

@@ -1,4 +1,4 @@
-/** Calls at both nodes that talk, are on hold and wait, and shall go on doing so whatever becomes of the nodes. */
+/** Maintains connected, held and queued calls on both nodes and checks that they survive node failures. */
 import type { Box } from '../../../ops/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
@@ -7,11 +7,11 @@ import type { Rows } from './store-query.js';
 import { SITE_NODES, type SiteNodeId } from './test-box.js';
 
 const MAIN = '01065129000';
-/** Where two more seats are free, at which nobody sits yet. */
+/** A department with two spare seats at which no agent is logged in yet. */
 const APPOINTMENTS = '01065129114';
 const PATIENTS = '138001372';
 
-interface Talk {
+interface ConnectedCall {
   readonly node: SiteNodeId;
   readonly patient: string;
   readonly phone: Phone;
@@ -27,10 +27,10 @@ interface Waiting {
 export class LastingCalls {
   readonly #lab: CallLab;
   readonly #box: Box;
-  readonly #talks: Talk[] = [];
-  readonly #held: Talk[] = [];
+  readonly #connected: ConnectedCall[] = [];
+  readonly #held: ConnectedCall[] = [];
   readonly #waiting: (readonly [SiteNodeId, string])[] = [];
-  #places: unknown;
+  #queue: unknown;
   #patients = 0;
 
   private constructor(lab: CallLab, box: Box) {
@@ -50,25 +50,25 @@ export class LastingCalls {
     dialled = MAIN,
     more: Parameters<CallLab['plugIn']>[1] = {},
   ): Promise<void> {
-    this.#talks.push(await this.#connect(node, extension, dialled, more));
+    this.#connected.push(await this.#connect(node, extension, dialled, more));
   }
 
   async hold(node: SiteNodeId, extension: string): Promise<void> {
     const made = await this.#connect(node, extension, MAIN, {});
-    await this.#lab.phones.order({ do: 'hold', call: made.seat, isHolding: true });
+    await this.#lab.phones.command({ do: 'hold', call: made.seat, isHolding: true });
     this.#held.push(made);
   }
 
-  /** One waits at each node. */
+  /** Queues one caller on each node. */
   async fillQueue(): Promise<void> {
     for (const node of SITE_NODES) this.#waiting.push([node, await this.#dial(node, APPOINTMENTS)]);
     await waitFor('both wait', async () => {
-      this.#places = await this.#placesAt('a');
-      return (this.#places as readonly unknown[]).length === 2 || notYet(this.#places);
+      this.#queue = await this.#queueAt('a');
+      return (this.#queue as readonly unknown[]).length === 2 || notYet(this.#queue);
     });
   }
 
-  /** By a call-taker who comes to a phone at b. */
+  /** Logs in an agent at a phone on node b and answers the next queued call. */
   async serveNext(extension: string): Promise<void> {
     const lab = this.#lab;
     const phone = await lab.plugIn(extension, {}, 'b');
@@ -80,8 +80,8 @@ export class LastingCalls {
       rings,
       `${extension} rings`,
     );
-    await lab.phones.order({ do: 'answer', call: seat });
-    // They called at the same time: either may be the first.
+    await lab.phones.command({ do: 'answer', call: seat });
+    // Both callers arrived at the same time, so either may be first.
     const patients = await lab.trunk.allCalls();
     const patient = patients.find((one) => one.caller === caller)?.id ?? '';
     const [served = ['a', '']] = this.#waiting.splice(
@@ -89,34 +89,40 @@ export class LastingCalls {
       1,
     );
     const made = { node: served[0], patient, phone, seat };
-    await lab.talk(this.#patientOf(made), this.#seatOf(made));
-    this.#talks.push(made);
+    await lab.waitForTwoWayAudio(this.#patientOf(made), this.#seatOf(made));
+    this.#connected.push(made);
   }
 
-  /** Who talks hears the other, who is on hold or waits hears music, and all keep their places. */
-  async goOn(): Promise<void> {
+  /**
+   * Asserts that connected parties hear each other, that held and queued callers hear music on hold, and that the queue
+   * is unchanged.
+   */
+  async assertIntact(): Promise<void> {
     const listening = [...this.#held.map(({ node, patient }) => [node, patient] as const), ...this.#waiting];
     await Promise.all([
-      ...this.#talks.map((one) => this.#lab.talk(this.#patientOf(one), this.#seatOf(one))),
+      ...this.#connected.map((one) => this.#lab.waitForTwoWayAudio(this.#patientOf(one), this.#seatOf(one))),
       ...listening.map(([node, id]) => this.#lab.hears(this.#lab.trunk, `carrier-${node}`, id, 'music')),
     ]);
     const [node] = SITE_NODES.filter((id) => this.#box.isOn(id));
     assert.ok(node);
-    await waitFor('all keep their places', async () => {
-      const now = await this.#placesAt(node);
-      return JSON.stringify(now) === JSON.stringify(this.#places) || notYet(now);
+    await waitFor('all callers keep their queue positions', async () => {
+      const now = await this.#queueAt(node);
+      return JSON.stringify(now) === JSON.stringify(this.#queue) || notYet(now);
     });
   }
 
-  /** Who was on hold talks again, and all hang up. @returns their records, as b has them: one each, closed */
+  /**
+   * Resumes the held calls and hangs up all calls.
+   * @returns The CDRs as read through node b: one closed CDR per call.
+   */
   async end(): Promise<Rows> {
     for (const one of this.#held) {
-      await this.#lab.phones.order({ do: 'hold', call: one.seat, isHolding: false });
-      await this.#lab.talk(this.#patientOf(one), this.#seatOf(one));
+      await this.#lab.phones.command({ do: 'hold', call: one.seat, isHolding: false });
+      await this.#lab.waitForTwoWayAudio(this.#patientOf(one), this.#seatOf(one));
     }
     const { trunk } = this.#lab;
-    for (const { id } of await trunk.allCalls()) await trunk.order({ do: 'hangUp', call: id });
-    await this.#lab.isQuiet('b');
+    for (const { id } of await trunk.allCalls()) await trunk.command({ do: 'hangUp', call: id });
+    await this.#lab.waitUntilIdle('b');
     return this.records();
   }
 
@@ -124,11 +130,11 @@ export class LastingCalls {
     return this.#lab.closedRecords(PATIENTS, this.#patients, 'b');
   }
 
-  #patientOf({ node, patient }: Talk): Party {
+  #patientOf({ node, patient }: ConnectedCall): Party {
     return [this.#lab.trunk, `carrier-${node}`, patient, CARRIER_HZ];
   }
 
-  #seatOf({ phone, seat }: Talk): Party {
+  #seatOf({ phone, seat }: ConnectedCall): Party {
     return [this.#lab.phones, phone.extension, seat, phone.hz];
   }
 
@@ -143,21 +149,21 @@ export class LastingCalls {
     extension: string,
     dialled: string,
     more: Parameters<CallLab['plugIn']>[1],
-  ): Promise<Talk> {
+  ): Promise<ConnectedCall> {
     const lab = this.#lab;
     const phone = await lab.plugIn(extension, more, node);
     await lab.logIn(phone, `1${extension.slice(1)}`);
     const patient = await this.#dial(node, dialled);
     const { id: seat } = await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
-    await lab.phones.order({ do: 'answer', call: seat });
+    await lab.phones.command({ do: 'answer', call: seat });
     const made = { node, patient, phone, seat };
-    await lab.talk(this.#patientOf(made), this.#seatOf(made));
+    await lab.waitForTwoWayAudio(this.#patientOf(made), this.#seatOf(made));
     return made;
   }
 
-  /** As one of the nodes sees them: all of both. */
-  async #placesAt(node: SiteNodeId): Promise<unknown> {
-    const entries = await this.#lab.ask<readonly Waiting[]>(node, 'queue');
+  /** Returns the queue entries of both nodes as seen by `node`, in arrival order. */
+  async #queueAt(node: SiteNodeId): Promise<unknown> {
+    const entries = await this.#lab.request<readonly Waiting[]>(node, 'queue');
     return entries
       .map(({ callId, arrivedWallMs }) => ({ callId, arrivedWallMs }))
       .toSorted((one, other) => one.arrivedWallMs - other.arrivedWallMs);

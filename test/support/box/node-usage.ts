@@ -1,7 +1,7 @@
-/** What the processes of a node of a box have cost so far. */
+/** Reads the CPU time used so far by the processes of a lab node. */
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 
-/** USER_HZ of every Linux that Node runs on (proc(5)). */
+/** One clock tick: USER_HZ is 100 on every Linux that Node runs on (proc(5)). */
 const TICK_MS = 10;
 
 function cpuMsOf(pid: string): number {
@@ -10,7 +10,7 @@ function cpuMsOf(pid: string): number {
   return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
 }
 
-/** A process may end while it is looked at. */
+/** A process may exit while its /proc entries are being read. */
 function tryRead<T>(read: () => T): T | undefined {
   try {
     return read();
@@ -19,7 +19,7 @@ function tryRead<T>(read: () => T): T | undefined {
   }
 }
 
-/** CPU in ms by the name of what runs: `sip-engine`, `calls`, `rtpengine`, `redis`, `other`. */
+/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `rtpengine`, `redis` and `other`. */
 export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const inode = statSync(`/run/netns/${namespace}`).ino;
   const usage: Record<string, number> = {};

@@ -1,9 +1,12 @@
-/** A LAN outside of the box: one end on the host, the other in a namespace with phones. Both have the name. */
+/**
+ * Creates a LAN outside the lab site: a veth pair with one end on the host and the other in a namespace for phones. The
+ * host interface and the namespace are both named after the LAN.
+ */
 import type { Clock } from '../../../cluster/base/clock.js';
 import { run } from '../../../ops/lab/shell.js';
 import type { TestContext } from '../spec.js';
 
-/** @param addresses of phones there, of the site's LAN */
+/** @param addresses Phone addresses to configure in the namespace, within the site's subnet. */
 export async function openOffice(
   t: TestContext,
   clock: Clock,

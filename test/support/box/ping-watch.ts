@@ -1,23 +1,23 @@
-/** Pings an address of the box every 5 ms and knows afterwards when it was silent, and who answered. */
+/** Pings an address of the lab site every 5 ms and reports outages and duplicate replies. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import type { Box } from '../../../ops/lab/box.js';
-import { asEquipment, diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
+import { withHighPriority, diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
 
 export interface PingReport {
-  /** Wall clock of each reply, in ms. */
+  /** Wall-clock time of each reply, in milliseconds. */
   readonly repliesMs: readonly number[];
-  /** Lines that ping marked as a second answer to one question. */
+  /** Number of replies that ping marked as duplicates. */
   readonly duplicates: number;
   /**
-   * Questions without an answer, up to the last one that was answered: those that were under way at the end say nothing. NaN
-   * when none was answered.
+   * Number of unanswered requests before the last answered one, which excludes requests still in flight at the end. NaN
+   * if there was no reply at all.
    */
   readonly lost: number;
 }
 
-/** Reads `[1700000000.123456] 64 bytes from ...` lines, as `ping -D` prints them. Pure. */
+/** Parses the output of `ping -D`, with lines such as `[1700000000.123456] 64 bytes from ...`. Pure. */
 export function parsePing(text: string): PingReport {
   const replies = [...text.matchAll(/^\[(\d+\.\d+)\] \d+ bytes from .* icmp_seq=(\d+) .*$/gm)];
   const answered = new Set(replies.map((match) => Number(match[2])));
@@ -29,9 +29,10 @@ export function parsePing(text: string): PingReport {
 }
 
 /**
- * Longest time without a reply that overlaps the span, the time from the last reply to the span's end included.
- * @param toMs the watch ran until then at least; Infinity: until the last reply
- * @throws RangeError when nothing was answered after the span began
+ * Returns the longest gap between replies that overlaps the interval. The time from the last reply to the end of the
+ * interval also counts as a gap.
+ * @param toMs End of the interval; ping must have run until then. Infinity means the last reply.
+ * @throws RangeError if there was no reply after `fromMs`.
  */
 export function longestSilenceMs({ repliesMs }: PingReport, fromMs: number, toMs: number): number {
   const last = repliesMs.at(-1);
@@ -43,7 +44,7 @@ export function longestSilenceMs({ repliesMs }: PingReport, fromMs: number, toMs
   return Math.max(0, ...within.map(({ startMs, endMs }) => endMs - startMs));
 }
 
-export class PingWatch {
+export class PingMonitor {
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   #text = '';
@@ -51,7 +52,7 @@ export class PingWatch {
   constructor(box: Box, address: string) {
     const { namespace } = getSpace(box.plan, 'phones');
     const [program, ...args] = diesWithParent(
-      inNamespace(namespace, asEquipment(['ping', '-D', '-i', '0.005', address])),
+      inNamespace(namespace, withHighPriority(['ping', '-D', '-i', '0.005', address])),
     );
     this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
     this.#ended = once(this.#child, 'close');

@@ -1,7 +1,7 @@
-/** Answers in the place of node d of the box as a DR site that has been promoted. */
+/** Stands in for node d of the lab site and responds as a promoted DR site. */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
-import { answerNodes } from '../../../cluster/site-role/dr-answer.js';
+import { serveDrQueries } from '../../../cluster/site-role/dr-query.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { getNode } from '../../../firmware-config/derive/site-nodes.js';
@@ -11,4 +11,4 @@ import { parseExampleCalls } from '../example-calls.js';
 const site = parseSite(exampleSite());
 const siteKey = makeLiveStatePassword(parseExampleCalls(site).telephony);
 const [clock, log] = [new RealClock(), openLog({ name: 'dr', level: 'warn' })];
-answerNodes({ own: getNode(site, 'd'), port: site.ports.nodeLink, siteKey, clock, log }, () => 'serving');
+serveDrQueries({ own: getNode(site, 'd'), port: site.ports.nodeLink, siteKey, clock, log }, () => 'serving');

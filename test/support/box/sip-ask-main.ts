@@ -1,6 +1,7 @@
 /**
- * Asks a SIP server once, from inside a namespace, and prints the status line of its final answer.
- * Arguments: method, udp or tcp, own address, address and port of the server.
+ * Sends one SIP request from inside a namespace and prints the status line of the final response.
+ *
+ * Arguments: method, udp or tcp, local address, server address, server port.
  */
 import { RawSipPeer } from '../sip/raw-sip-peer.js';
 import { sdp, token, writeSipText, type SipText } from '../sip/sip-text.js';
@@ -8,7 +9,7 @@ import { sdp, token, writeSipText, type SipText } from '../sip/sip-text.js';
 const [method = '', transport = '', own = '', address = '', port = ''] = process.argv.slice(2);
 const protocol = transport === 'tcp' ? 'tcp' : 'udp';
 const peer = await RawSipPeer.open({ protocol, address: own });
-// A number that no house has.
+// A number that is not in any dial plan.
 const uri = `sip:0000@${address}:${port}`;
 const headers: [string, string][] = [
   ['Via', peer.via()],

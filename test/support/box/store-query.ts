@@ -1,16 +1,19 @@
-/** What the store of a box says of its calls, asked by a client of its network. */
+/** Queries the CDRs in a lab site's store from a client on the site's network. */
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { NODE_ADDRESSES, type SiteNodeId } from './test-box.js';
 
 export type Rows = readonly (readonly unknown[])[];
-/** Runs a program at the client. @returns its standard output */
+/** Runs a program on the client and returns its standard output. */
 export type RunAtClient = (words: readonly string[]) => Promise<string>;
 
-/** What was on its way to a store that has died is sent again after 3 s, and may find an election. */
-const WRITTEN_MS = 15_000;
+/**
+ * Timeout for a CDR to appear. A write sent to a failed store node is retried after 3 s and may then run into an
+ * election.
+ */
+const WRITE_TIMEOUT_MS = 15_000;
 
-/** Rows as the leader has them. */
+/** Runs a query through `node` with strong consistency and returns the rows. */
 export async function queryStore(run: RunAtClient, sql: string, node: SiteNodeId): Promise<Rows> {
   const url = `http://${NODE_ADDRESSES[node] ?? ''}:4001/db/query?level=strong`;
   const json = ['-H', 'Content-Type: application/json', '-d', JSON.stringify([sql])];
@@ -19,13 +22,16 @@ export async function queryStore(run: RunAtClient, sql: string, node: SiteNodeId
     error?: string;
   };
   const [result] = results;
-  // Without a leader the error stands beside an empty list.
+  // Without a leader, rqlite returns a top-level error and an empty result list.
   const problem = error ?? result?.error;
   if (problem !== undefined) throw new Error(problem);
   return result?.values ?? [];
 }
 
-/** Callers whose numbers hold `digits` have one record each, closed. @returns caller and reason of the end, by caller */
+/**
+ * Asserts that the callers whose numbers contain `digits` have `calls` CDRs in total, all of them closed.
+ * @returns Rows of caller and end reason, sorted by caller.
+ */
 export async function findClosedRecords(
   query: (sql: string) => Promise<Rows>,
   digits: string,
@@ -33,12 +39,12 @@ export async function findClosedRecords(
 ): Promise<Rows> {
   const sql = `SELECT caller, end_reason FROM calls WHERE caller LIKE '%${digits}%' ORDER BY caller`;
   const rows = await waitFor(
-    'the records are closed',
+    'the CDRs are closed',
     async () => {
       const found = await query(sql);
       return found.length >= calls && found.every(([, reason]) => reason !== null) ? found : notYet(found);
     },
-    { deadlineMs: WRITTEN_MS },
+    { deadlineMs: WRITE_TIMEOUT_MS },
   );
   assert.is(rows.length, calls);
   return rows;

@@ -1,6 +1,7 @@
 /**
- * Writes a row through one rqlited every 20 ms, whatever has become of the attempts before, and prints "ack N" for each
- * that was acknowledged: an attempt that hangs on a dead leader hides no later one. Runs in a namespace of a box.
+ * Writes a row through one rqlited every 20 ms and prints "ack N" for each acknowledged write. Writes do not wait for
+ * each other, so one that hangs on a failed leader does not hide later ones. Runs in a namespace of a lab site.
+ *
  * Arguments: address, port.
  */
 import { RealClock } from '../../../cluster/base/clock.js';
@@ -21,7 +22,7 @@ async function write(number: number): Promise<void> {
     await store.execute([['INSERT OR IGNORE INTO bench_row VALUES (?, ?)', writer, number]], ATTEMPT_MS_MAX);
     process.stdout.write(`ack ${String(number)}\n`);
   } catch {
-    // Unknown or refused: it is not counted as written, and the next has another number.
+    // The write failed or its outcome is unknown. It is not counted, and the next write uses a new number.
   }
 }
 

@@ -1,4 +1,4 @@
-/** A writer to one node's store that runs beside a test; knows when each write was acknowledged. */
+/** Writes to one node's store in the background during a test and records when each write is acknowledged. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { getSpace } from '../../../ops/lab/box-plan.js';
@@ -10,7 +10,7 @@ const PROGRAM = fileURLToPath(new URL('./store-writer-main.js', import.meta.url)
 
 export class StoreWriter {
   readonly #child: ChildProcess;
-  /** Monotonic ms of each acknowledgement. */
+  /** Monotonic time of each acknowledgement, in milliseconds. */
   readonly acksMs: number[] = [];
 
   constructor(box: Box, nodeAddress: string) {
@@ -24,7 +24,7 @@ export class StoreWriter {
     });
   }
 
-  /** Monotonic ms of the first acknowledgement after a moment. */
+  /** Returns the monotonic time of the first acknowledgement after `atMs`. */
   findAckAfter(atMs: number): number | undefined {
     return this.acksMs.find((ackMs) => ackMs > atMs);
   }

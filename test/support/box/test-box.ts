@@ -1,9 +1,9 @@
-/** A box of its own for a test, a bench or a soak, and what all of them ask of one. */
+/** Creates a private lab site for a test, benchmark or soak test, and provides common queries against it. */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { Box } from '../../../ops/lab/box.js';
 import { findRqlited } from '../../../ops/lab/find-rqlited.js';
@@ -24,25 +24,25 @@ export const NODE_ADDRESSES: Readonly<Record<string, string>> = {
 
 export interface TestBox {
   readonly box: Box;
-  /** Sentences that the box said: something was wrong. */
+  /** Warnings reported by the lab site. Any entry indicates a problem. */
   readonly said: string[];
 }
 
 export interface TestBoxOptions {
   readonly isAllDay?: boolean;
-  /** Another hospital. */
-  readonly calls?: CallDocuments;
-  /** More of the document of each node. */
+  /** Routing and telephony configuration to use instead of the example hospital's. */
+  readonly calls?: CallConfigs;
+  /** Additional settings for each node's configuration. */
   readonly node?: object;
-  /** After which a call without media is ended by the relay. */
+  /** Time after which rtpengine ends a call without media. */
   readonly mediaTimeoutSeconds?: number;
-  /** Another program in place of rqlited. */
+  /** A program to run instead of rqlited. */
   readonly rqlited?: string;
   /** Overrides for the site configuration, such as relaxed timers. */
   readonly site?: object;
 }
 
-/** Not started yet; whoever makes it stops it. @param isAllDay no department of it is ever closed */
+/** Creates a lab site without starting it. The caller must stop it. With `isAllDay`, no department is ever closed. */
 export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
   const said: string[] = [];
@@ -63,24 +63,29 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   return { box, said };
 }
 
-/** Who asks the box by SIP: the carrier, whom its trunks name, or a phone that nobody knows. */
-const ASKERS = { trunk: '10.77.0.20', phones: '10.77.0.100' } as const;
+/** Source addresses for SIP requests: the carrier configured in the trunks, and an unknown phone. */
+const SIP_SOURCES = { trunk: '10.77.0.20', phones: '10.77.0.100' } as const;
 
-/** Sends one request outside of any call. @returns the status line of the final answer */
-export async function askBySip(
+/** Sends one out-of-dialog SIP request and returns the status line of the final response. */
+export async function sendSipRequest(
   box: Box,
-  from: keyof typeof ASKERS,
+  from: keyof typeof SIP_SOURCES,
   method: string,
   protocol: 'udp' | 'tcp',
   address: string,
 ): Promise<string> {
   const program = `${projectRoot}/dist/test/support/box/sip-ask-main.js`;
-  const words = [process.execPath, program, method, protocol, ASKERS[from], address, '5060'];
+  const words = [process.execPath, program, method, protocol, SIP_SOURCES[from], address, '5060'];
   return (await box.runIn(from, words, 10_000)).trim();
 }
 
-/** Asks a Redis of a node as somebody who may. */
-export function askRedis(box: Box, id: string, port: number, ...words: readonly string[]): Promise<string> {
+/** Runs an authenticated command against a Redis instance of a node. */
+export function runRedisCommand(
+  box: Box,
+  id: string,
+  port: number,
+  ...words: readonly string[]
+): Promise<string> {
   const { telephony } = parseExampleCalls(parseSite(exampleSite()));
   const access = `REDISCLI_AUTH=${makeLiveStatePassword(telephony)}`;
   return box.runIn(id, ['env', access, 'redis-cli', '-p', String(port), ...words]);
@@ -90,7 +95,10 @@ export function partnerOf(id: SiteNodeId): SiteNodeId {
   return id === 'a' ? 'b' : 'a';
 }
 
-/** Nodes that have each service address on their interface, such as ['a', 'b']; several or none as 'ab' or ''. */
+/**
+ * Returns the nodes that hold each service address, normally ['a', 'b']. An entry is 'ab' if both hold the address and
+ * '' if neither does.
+ */
 export async function findHolders(box: Box): Promise<string[]> {
   const on = SITE_NODES.filter((id) => box.isOn(id));
   const held = await Promise.all(on.map(async (id) => ({ id, addresses: (await box.status(id)).addresses })));
@@ -123,7 +131,10 @@ function isInSync(id: string, seen: MachineInspection): boolean {
   );
 }
 
-/** Every service up, store caught up, replicas linked, every address at its home. Rejects when a node does not answer. */
+/**
+ * Checks that every service is up, the store has caught up, the Redis replicas are linked and every address is on its
+ * home node. Rejects if a node does not respond.
+ */
 export async function isEverythingInSync(box: Box): Promise<boolean> {
   const ids = Object.keys(NODE_ADDRESSES);
   const seen = await Promise.all(ids.map(async (id) => isInSync(id, await box.inspect(id))));
@@ -131,7 +142,7 @@ export async function isEverythingInSync(box: Box): Promise<boolean> {
   return [...seen, ...ready].every(Boolean);
 }
 
-/** readyz?sync: the node has a leader and has applied everything that was committed when it was asked. */
+/** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */
 export async function isStoreReady(box: Box, nodeAddress: string): Promise<boolean> {
   const url = `http://${nodeAddress}:4001/readyz?sync&timeout=1s`;
   const code = await box
@@ -140,7 +151,7 @@ export async function isStoreReady(box: Box, nodeAddress: string): Promise<boole
   return code === '200';
 }
 
-/** The store's leader as node b or a sees it, whichever is on. */
+/** Returns the store leader as seen by the first site node that is powered on. */
 export async function findLeader(
   box: Box,
 ): Promise<{ readonly id: string; readonly term: number } | undefined> {
@@ -150,7 +161,10 @@ export async function findLeader(
   return raft === undefined || raft.leaderId === '' ? undefined : { id: raft.leaderId, term: raft.term };
 }
 
-/** Waits, for benches and soaks. @throws Error that says what was waited for */
+/**
+ * Polls until `probe` returns true. Intended for benchmarks and soak tests.
+ * @throws Error that names the condition if the deadline passes.
+ */
 export async function until(
   sentence: string,
   probe: () => Promise<boolean>,

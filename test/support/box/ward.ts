@@ -1,12 +1,12 @@
 /**
- * A hospital with calls in every state over both nodes, for benches and soaks that kill nodes: phones of every kind that
- * log in once, patients that are told apart by their numbers.
+ * Sets up calls in every state on both nodes, for benchmarks and soak tests that kill nodes. Phones of every kind log
+ * in once, and patients are identified by their numbers.
  */
 import type { Box } from '../../../ops/lab/box.js';
 import type { CallReport } from '../../../ops/softphone/ua-call.js';
 import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, SEAT_HZ, untilHeard } from './hearing.js';
 import { largeHospital, largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
@@ -19,12 +19,12 @@ export interface WardSize {
   readonly queued: number;
 }
 
-/** An INVITE of somebody who wants nothing but an answer. */
-export interface Asked {
+/** A probe INVITE, sent only to measure the response time. */
+export interface ProbeResult {
   readonly sipCallId: string;
   readonly protocol: string;
   readonly sentMs: number;
-  /** Undefined: nobody has answered. */
+  /** Time to the final response. Undefined if there was none. */
   readonly tookMs: number | undefined;
 }
 
@@ -34,7 +34,7 @@ export interface Waiting {
   readonly mediaNode: string;
 }
 
-/** One trial's patients, by what they do. */
+/** The patient numbers of one trial, by call state. */
 export interface Scene {
   readonly talking: readonly string[];
   readonly held: readonly string[];
@@ -42,42 +42,48 @@ export interface Scene {
   readonly queued: readonly string[];
 }
 
-/** The first two take emergencies, and are left to them. */
+/** The first two seats are reserved for emergency calls. */
 const RESERVED = 2;
 const MAIN = '01065129000';
 const PHONE_ADDRESSES = 16;
 const SETTLE_MS = 4000;
-/** More at a time would be refused. */
-const DIAL_EVERY_MS = 60;
-/** An extension that there is not. */
-const NOBODY = '7999';
-/** It makes no emergency. */
-const KEY = '5';
-/** After which there is still a call. */
-const GOING_ON = ['reinvite', 'hold', 'resume', 'dtmf', 'blindTransfer', 'attendedTransfer'] as const;
-const OPERATIONS = [...GOING_ON, 'byeBySeat', 'byeByPatient'] as const;
+/** Dialling faster would cause calls to be rejected. */
+const DIAL_INTERVAL_MS = 60;
+/** An extension that does not exist. */
+const UNKNOWN_EXTENSION = '7999';
+/** A DTMF digit that does not trigger an emergency. */
+const DTMF_DIGIT = '5';
+/** Operations that leave the call connected. */
+const NON_TERMINATING = ['reinvite', 'hold', 'resume', 'dtmf', 'blindTransfer', 'attendedTransfer'] as const;
+const OPERATIONS = [...NON_TERMINATING, 'byeBySeat', 'byeByPatient'] as const;
 type Operation = (typeof OPERATIONS)[number];
 const PROTOCOLS = ['udp', 'tcp', 'tls'] as const;
-/** Two cores cannot carry a packet each 20 ms of so many: every fifth party sends so, the others each 100 ms. */
+/**
+ * Two cores cannot handle a packet every 20 ms from this many parties. Every fifth party sends at that rate, the others
+ * every 100 ms.
+ */
 const EVERY_PACKET = 5;
 const SPARSE = 5;
 const FIRST_SEQUENCE = 1000;
-/** From there to roll-over 0, 1 and 2. */
+/** Sequence numbers to skip from `FIRST_SEQUENCE` to reach SRTP rollover counters 0, 1 and 2. */
 const SKIPPED_NUMBERS = [0, 80_000, 140_000];
 
-/** Sends a packet each 20 ms, so that a gap is seen to the packet. */
+/** Returns true if the party sends a packet every 20 ms, so that gaps can be measured to the packet. */
 export function sendsAll(index: number): boolean {
   return index % EVERY_PACKET === 0;
 }
 
-/** A third each: RTP, SDES, another codec than the carrier's; and of those a third each: UDP, TCP, TLS. */
-function kindOf(index: number, node: SiteNodeId): Partial<AgentOrder> {
+/**
+ * Returns the phone settings of a seat. One third each use RTP, SDES-SRTP, or a codec other than the carrier's; within
+ * each group one third each use UDP, TCP and TLS.
+ */
+function kindOf(index: number, node: SiteNodeId): Partial<OpenUaCommand> {
   const protocol = PROTOCOLS[Math.floor(index / 3) % 3] ?? 'udp';
   const port = protocol === 'tls' ? 5061 : 5060;
   return {
     protocol,
     server: { address: SERVICE_ADDRESSES[node], port },
-    // As phones are set up here (docs/telephony.md): registered at both.
+    // Phones register at both nodes, as described in docs/telephony.md.
     backup: { address: SERVICE_ADDRESSES[node === 'a' ? 'b' : 'a'], port },
     hz: SEAT_HZ,
     rtpEvery: sendsAll(index) ? 1 : SPARSE,
@@ -87,7 +93,7 @@ function kindOf(index: number, node: SiteNodeId): Partial<AgentOrder> {
   };
 }
 
-/** Numbers of patients who came in at the node: every other one (`#dial`). */
+/** Returns the numbers of the patients whose calls arrived at `node`. `#dial` alternates between the nodes. */
 export function ownedBy(node: SiteNodeId, numbers: readonly string[]): readonly string[] {
   return numbers.filter((_, index) => index % 2 === SITE_NODES.indexOf(node));
 }
@@ -98,11 +104,11 @@ export class Ward {
   readonly #trunk: UaFarm;
   readonly #size: WardSize;
   readonly #seats: readonly LargeSeat[];
-  /** Nobody is logged in there: calls are transferred to it. */
+  /** The transfer target: a seat with no agent logged in. */
   readonly #colleague: LargeSeat;
-  /** Its calls, by the patient that an attended transfer has brought. */
-  readonly #brought = new Map<string, string>();
-  /** Calls of the trunk, by patient. */
+  /** ID of the colleague's call after an attended transfer, keyed by patient number. */
+  readonly #transferred = new Map<string, string>();
+  /** Trunk call IDs, keyed by patient number. */
   readonly #dialled = new Map<string, string>();
   #patients = 0;
 
@@ -118,7 +124,7 @@ export class Ward {
     this.#colleague = colleague;
   }
 
-  static hospital(size: WardSize): CallDocuments {
+  static hospital(size: WardSize): CallConfigs {
     const { telephony, routing } = largeHospital(seatsOf(size), RESERVED / 2);
     const seats = telephony.seats.map((seat, index) => ({
       ...seat,
@@ -128,8 +134,9 @@ export class Ward {
   }
 
   /**
-   * Everybody but those who will ring is logged in, and answers.
-   * @param expiresSeconds of registrations; phones renew them sooner
+   * Registers all phones and logs in the agents that answer automatically. Agents whose phones only ring are logged in
+   * later by `arrange`.
+   * @param expiresSeconds Registration lifetime. Phones refresh before it ends.
    */
   async open(expiresSeconds = 3600): Promise<void> {
     for (const [index, { extension, node }] of this.#seats.entries()) {
@@ -170,9 +177,9 @@ export class Ward {
     const isHeard = ({ audio, progress }: CallReport): boolean => progress === 'up' && audio.received > 5;
     const isUp = ({ progress }: CallReport): boolean => progress === 'up';
     const busy = await this.#dial(talking + held, isHeard);
-    // What he hears may be the greeting yet.
+    // The audio that a caller receives may still be the greeting, so check the seats too.
     const seats = await waitFor(
-      'seats have taken them all',
+      'seats have answered all calls',
       async () => {
         const calls = await this.seats();
         const missing = busy.filter((number) => calls.get(number)?.progress !== 'up');
@@ -180,10 +187,10 @@ export class Ward {
       },
       { deadlineMs: 30_000, intervalMs: 500 },
     );
-    await this.#age(busy.slice(0, talking));
+    await this.#advanceRolloverCounters(busy.slice(0, talking));
     const heldNumbers = busy.slice(talking);
     for (const number of heldNumbers)
-      await this.#phones.order({ do: 'hold', call: seats.get(number)?.id ?? '', isHolding: true });
+      await this.#phones.command({ do: 'hold', call: seats.get(number)?.id ?? '', isHolding: true });
     await this.#logIn(this.#seats.slice(talking + held), 'ring');
     const rung = await this.#dial(ringing, isUp);
     const waiting = await this.#dial(queued, isUp);
@@ -196,39 +203,39 @@ export class Ward {
     };
   }
 
-  /** Of the calls that one party encrypts a third each stand at roll-over 0, 1 and 2, both ways. */
-  async #age(talking: readonly string[]): Promise<void> {
+  /** Advances the SRTP calls so that one third each are at rollover counter 0, 1 and 2, in both directions. */
+  async #advanceRolloverCounters(talking: readonly string[]): Promise<void> {
     const [patients, seats] = [await this.patients(), await this.seats()];
-    const sealed = talking.filter((number) => this.isSealed(seats.get(number)?.agent));
-    for (const number of sealed) {
+    const encrypted = talking.filter((number) => this.usesSrtp(seats.get(number)?.agent));
+    for (const number of encrypted) {
       const [patient, seat] = [patients.get(number), seats.get(number)];
       if (patient === undefined || seat === undefined) continue;
-      // Whatever the phone signals by: that changes with each third seat.
+      // The transport changes every three seats, so dividing by 9 combines each counter with each transport.
       const numbers = SKIPPED_NUMBERS[Math.floor(this.#indexOf(seat.agent) / 9) % 3] ?? 0;
-      await this.#trunk.order({ do: 'skip', call: patient.id, numbers });
-      await this.#phones.order({ do: 'skip', call: seat.id, numbers });
+      await this.#trunk.command({ do: 'skip', call: patient.id, numbers });
+      await this.#phones.command({ do: 'skip', call: seat.id, numbers });
     }
   }
 
-  /** Everybody hangs up; who rang goes home. */
+  /** Hangs up all calls and logs out the agents whose phones only rang. */
   async clear(): Promise<void> {
     for (const farm of [this.#trunk, this.#phones])
       for (const { id, progress } of await farm.allCalls())
-        if (progress !== 'over') await farm.order({ do: 'hangUp', call: id });
+        if (progress !== 'over') await farm.command({ do: 'hangUp', call: id });
     for (const node of SITE_NODES)
       await waitFor(
         `${node} has no call left`,
         async () => {
-          const calls = (await this.#box.askCalls(node, 'calls', {})) as readonly unknown[];
+          const calls = (await this.#box.requestCallControl(node, 'calls', {})) as readonly unknown[];
           return calls.length === 0 || notYet(calls);
         },
         { deadlineMs: 20_000 },
       );
     const { talking, held } = this.#size;
     for (const { extension } of this.#seats.slice(talking + held)) await this.#dialCode(extension, '*12');
-    this.#brought.clear();
+    this.#transferred.clear();
     this.#dialled.clear();
-    for (const farm of [this.#trunk, this.#phones]) await farm.order({ do: 'forgetEnded' });
+    for (const farm of [this.#trunk, this.#phones]) await farm.command({ do: 'forgetEnded' });
   }
 
   async bringBack(node: SiteNodeId): Promise<void> {
@@ -236,7 +243,7 @@ export class Ward {
     await waitFor('everything is in sync', () => isEverythingInSync(this.#box), { deadlineMs: 30_000 });
   }
 
-  /** By caller, whom both sides of a call know. */
+  /** Returns the trunk's call reports keyed by caller number, which both sides of a call know. */
   async patients(): Promise<ReadonlyMap<string, CallReport>> {
     return new Map((await this.#trunk.allCalls()).map((call) => [call.caller, call]));
   }
@@ -248,31 +255,31 @@ export class Ward {
     return new Map(calls.map((call) => [call.caller, call]));
   }
 
-  async forgetHeard(): Promise<void> {
+  async resetAudio(): Promise<void> {
     for (const farm of [this.#trunk, this.#phones])
       for (const { id, progress } of await farm.allCalls())
-        if (progress === 'up') await farm.order({ do: 'reset', call: id });
+        if (progress === 'up') await farm.command({ do: 'reset', call: id });
   }
 
-  /** By the clock of the phones' reports. */
+  /** Returns the current time on the clock used in the phones' reports. */
   nowMs(): Promise<number> {
     return this.#phones.nowMs();
   }
 
   queue(node: SiteNodeId): Promise<readonly Waiting[]> {
-    return this.#box.askCalls(node, 'queue', {}) as Promise<readonly Waiting[]>;
+    return this.#box.requestCallControl(node, 'queue', {}) as Promise<readonly Waiting[]>;
   }
 
   async callCount(node: SiteNodeId): Promise<number> {
-    return ((await this.#box.askCalls(node, 'status', {})) as { readonly calls: number }).calls;
+    return ((await this.#box.requestCallControl(node, 'status', {})) as { readonly calls: number }).calls;
   }
 
-  /** The seat's phone encrypts, and the carrier does not. */
-  isSealed(extension: string | undefined): boolean {
+  /** Returns true if the seat's phone uses SRTP. The carrier always uses plain RTP. */
+  usesSrtp(extension: string | undefined): boolean {
     return this.#indexOf(extension) % 3 === 1;
   }
 
-  /** What it says passes the relay as it is. */
+  /** Returns true if the seat's media passes through rtpengine unchanged. */
   isPlain(extension: string | undefined): boolean {
     return this.#indexOf(extension) % 3 === 0;
   }
@@ -281,7 +288,7 @@ export class Ward {
     return sendsAll(this.#indexOf(extension));
   }
 
-  /** For people: what kind of phone it is. */
+  /** Describes the phone's transport and media settings for diagnostics. */
   describe(extension: string | undefined): string {
     const { protocol = 'udp', isSecure, codecs = [] } = kindOf(this.#indexOf(extension), 'a');
     return `${String(extension)} (${protocol}, ${isSecure === true ? 'SRTP' : 'RTP'}, ${codecs.join()})`;
@@ -291,16 +298,22 @@ export class Ward {
     return this.#seats.findIndex((seat) => seat.extension === extension);
   }
 
-  /** 100s and 2xx that the engine of the node has sent without its partner's word. */
+  /**
+   * Returns the number of 100 and 2xx responses that the node's SIP engine sent without an acknowledgement from its
+   * partner.
+   */
   async unprotectedAt(node: SiteNodeId): Promise<number> {
-    const { held } = (await this.#box.askEngine(node, 'status')) as {
+    const { held } = (await this.#box.requestEngine(node, 'status')) as {
       readonly held: { readonly alone: number };
     };
     return held.alone;
   }
 
-  /** Phones of a dial a number that there is not, one after the other, which is answered at once. */
-  async ask(forMs: number, everyMs: number, answerMsMax: number): Promise<readonly Asked[]> {
+  /**
+   * Probes the response time: the phones of node a take turns dialling an unknown number, which is rejected
+   * immediately.
+   */
+  async probe(forMs: number, everyMs: number, answerMsMax: number): Promise<readonly ProbeResult[]> {
     const phones = this.#seats.flatMap(({ extension, node }, index) =>
       node === 'a' ? [{ extension, protocol: kindOf(index, node).protocol ?? 'udp' }] : [],
     );
@@ -309,7 +322,7 @@ export class Ward {
     for (let index = 0; clock.monotonicMs() < endMs; index += 1) {
       const phone = phones[index % phones.length];
       if (phone === undefined) break;
-      const id = await this.#phones.call(phone.extension, NOBODY, undefined, {
+      const id = await this.#phones.call(phone.extension, UNKNOWN_EXTENSION, undefined, {
         rtpEvery: 0,
       });
       calls.push({ id, protocol: phone.protocol });
@@ -335,9 +348,12 @@ export class Ward {
     );
   }
 
-  /** Two of the operations on one talk, and who hears what after each. @throws which has failed, and how */
+  /**
+   * Performs two operations on a connected call and checks the audio after each.
+   * @throws Error that names the failed operation and the cause.
+   */
   async operate(number: string, pair: number): Promise<void> {
-    const first = GOING_ON[Math.floor(pair / OPERATIONS.length) % GOING_ON.length];
+    const first = NON_TERMINATING[Math.floor(pair / OPERATIONS.length) % NON_TERMINATING.length];
     const second = OPERATIONS[pair % OPERATIONS.length];
     let isHeld = false;
     for (const operation of [first, second]) {
@@ -345,7 +361,7 @@ export class Ward {
       try {
         await this.#do(operation, number, isHeld);
         isHeld = operation === 'hold' || (isHeld && (operation === 'reinvite' || operation === 'dtmf'));
-        if (GOING_ON.some((one) => one === operation)) await this.#listen(number, isHeld);
+        if (NON_TERMINATING.some((one) => one === operation)) await this.#listen(number, isHeld);
       } catch (error) {
         const text = error instanceof Error ? error.message : String(error);
         throw new Error(
@@ -355,15 +371,18 @@ export class Ward {
     }
   }
 
-  /** Reports of all calls take the parties a time in which they send nothing. */
+  /** Fetches a single report, because the user agents send no RTP while they build reports for all calls. */
   #patient(number: string): Promise<CallReport> {
     return this.#trunk.report(this.#dialled.get(number) ?? '');
   }
 
-  /** @throws when the call is not up at both ends */
+  /**
+   * Returns the reports of both parties.
+   * @throws Error if the call is not connected at both ends.
+   */
   async #partiesOf(number: string): Promise<{ readonly patient: CallReport; readonly seat: CallReport }> {
     const patient = await this.#patient(number);
-    const brought = this.#brought.get(number);
+    const brought = this.#transferred.get(number);
     const seat =
       brought === undefined ? (await this.seats()).get(number) : await this.#phones.report(brought);
     if (patient.progress !== 'up' || seat?.progress !== 'up') throw new Error('it is not up');
@@ -386,53 +405,56 @@ export class Ward {
       if (status !== wanted) throw new Error(`status ${String(status)}`);
     };
     const isOver = async (farm: UaFarm, id: string): Promise<void> => {
-      await waitFor('the other side hears of it', async () => (await farm.report(id)).progress === 'over');
+      await waitFor(
+        'the other party sees the call end',
+        async () => (await farm.report(id)).progress === 'over',
+      );
     };
     switch (operation) {
       case 'reinvite':
-        await expect(this.#phones.order({ do: 'reinvite', call: seat.id }), 200);
+        await expect(this.#phones.command({ do: 'reinvite', call: seat.id }), 200);
         break;
       case 'hold':
-        await expect(this.#phones.order({ do: 'hold', call: seat.id, isHolding: true }), 200);
+        await expect(this.#phones.command({ do: 'hold', call: seat.id, isHolding: true }), 200);
         break;
       case 'resume':
-        await expect(this.#phones.order({ do: 'hold', call: seat.id, isHolding: false }), 200);
+        await expect(this.#phones.command({ do: 'hold', call: seat.id, isHolding: false }), 200);
         break;
       case 'dtmf':
-        await this.#trunk.order({ do: 'press', call: patient.id, keys: KEY });
+        await this.#trunk.command({ do: 'press', call: patient.id, keys: DTMF_DIGIT });
         if (isHeld) break;
-        await waitFor('the seat hears the key', async () => {
+        await waitFor('the seat receives the DTMF digit', async () => {
           const { keys } = (await this.#phones.report(seat.id)).audio;
-          return keys === seat.audio.keys + KEY || notYet(keys);
+          return keys === seat.audio.keys + DTMF_DIGIT || notYet(keys);
         });
         break;
       case 'blindTransfer':
         await this.#transfer(seat, number);
-        this.#brought.delete(number);
+        this.#transferred.delete(number);
         break;
       case 'attendedTransfer':
         await this.#transfer(seat, number, await this.#consult(seat, number));
         break;
       case 'byeBySeat':
-        await this.#phones.order({ do: 'hangUp', call: seat.id });
+        await this.#phones.command({ do: 'hangUp', call: seat.id });
         await isOver(this.#trunk, patient.id);
         break;
       case 'byeByPatient':
-        await this.#trunk.order({ do: 'hangUp', call: patient.id });
+        await this.#trunk.command({ do: 'hangUp', call: patient.id });
         await isOver(this.#phones, seat.id);
     }
   }
 
-  /** To a phone that nobody is logged in at. */
+  /** Transfers the call to the colleague's phone, where no agent is logged in. */
   async #transfer(seat: CallReport, number: string, replaced?: string): Promise<void> {
     const order = {
       do: 'refer',
       call: seat.id,
       to: this.#colleague.extension,
     } as const;
-    const status = await this.#phones.order(replaced === undefined ? order : { ...order, replaced });
+    const status = await this.#phones.command(replaced === undefined ? order : { ...order, replaced });
     if (status !== 202) throw new Error(`REFER: ${String(status)}`);
-    await waitFor(`${number} talks on`, async () => {
+    await waitFor(`${number} stays connected after the transfer`, async () => {
       const patient = await this.#patient(number);
       const { progress } = await this.#phones.report(seat.id);
       return (patient.progress === 'up' && progress === 'over') || notYet(`who transferred is ${progress}`);
@@ -444,27 +466,27 @@ export class Ward {
     const call = await waitFor('the colleague answers', async () => {
       const { progress } = await this.#phones.report(id);
       const there = await this.#phones.calls(this.#colleague.extension);
-      // The colleague consults his own phone, too, and for several patients at a time.
-      const known = new Set(this.#brought.values());
+      // The colleague may also consult its own phone, and may have consultations for several patients at once.
+      const known = new Set(this.#transferred.values());
       const theirs = there.find(
         (one) => one.isIncoming && one.caller === seat.agent && one.progress === 'up' && !known.has(one.id),
       );
       return progress === 'up' && theirs;
     });
-    this.#brought.set(number, call.id);
+    this.#transferred.set(number, call.id);
     return id;
   }
 
-  /** How many patients have called since the start. */
+  /** The number of patients that have called so far. */
   get patientCount(): number {
     return this.#patients;
   }
 
   async #logIn(seats: readonly LargeSeat[], kind: 'answer' | 'ring'): Promise<void> {
     const policy = kind === 'answer' ? ({ kind, afterMs: 0 } as const) : ({ kind } as const);
-    for (const { extension, callTaker } of seats) {
-      await this.#phones.order({ do: 'policy', agent: extension, policy });
-      await this.#dialCode(extension, `*11*${callTaker}*${PIN}#`);
+    for (const { extension, agent } of seats) {
+      await this.#phones.command({ do: 'policy', agent: extension, policy });
+      await this.#dialCode(extension, `*11*${agent}*${PIN}#`);
     }
   }
 
@@ -474,11 +496,14 @@ export class Ward {
       const call = (await this.#phones.calls(extension)).find((one) => one.id === id);
       return call?.progress === 'up' || call?.progress === 'over';
     });
-    await this.#phones.order({ do: 'hangUp', call: id });
+    await this.#phones.command({ do: 'hangUp', call: id });
   }
 
-  /** Every other one at each node. @returns their numbers, when all are as they shall be */
-  async #dial(count: number, isThere: (call: CallReport) => boolean): Promise<readonly string[]> {
+  /**
+   * Places `count` calls, alternating between the nodes, and waits until all of them satisfy `isReady`.
+   * @returns The caller numbers.
+   */
+  async #dial(count: number, isReady: (call: CallReport) => boolean): Promise<readonly string[]> {
     const numbers: string[] = [];
     const dial = async (index: number): Promise<void> => {
       const [carrier, number] = [`carrier-${index % 2 === 0 ? 'a' : 'b'}`, numbers[index] ?? ''];
@@ -489,7 +514,7 @@ export class Ward {
       this.#patients += 1;
       numbers.push(`139${String(this.#patients).padStart(8, '0')}`);
       await dial(index);
-      await clock.sleep(DIAL_EVERY_MS);
+      await clock.sleep(DIAL_INTERVAL_MS);
     }
     await waitFor(
       `${String(count)} calls`,
@@ -497,9 +522,9 @@ export class Ward {
         const calls = await this.patients();
         const missing = numbers.filter((number) => {
           const call = calls.get(number);
-          return call === undefined || !isThere(call);
+          return call === undefined || !isReady(call);
         });
-        // A node that is overloaded sends callers away, who call again.
+        // An overloaded node rejects calls; redial them.
         for (const number of missing)
           if (calls.get(number)?.progress === 'over') await dial(numbers.indexOf(number));
         return missing.length === 0 || notYet(missing);
@@ -511,6 +536,6 @@ export class Ward {
 }
 
 function seatsOf({ talking, held, ringing }: WardSize): number {
-  // And the colleague's.
+  // One extra seat for the colleague.
   return talking + held + ringing + RESERVED + 1;
 }

@@ -1,15 +1,15 @@
 /**
- * Pictures of every page, out of a running demonstration hospital: `node dist/test/support/browser/make-pictures-main.js`.
- * All go to artefacts/pictures, for people to look at; with `--docs` those of the documentation are made anew as well.
+ * Takes screenshots of every page of a running demo hospital: `node dist/test/support/browser/make-pictures-main.js`.
+ * They are written to artefacts/pictures for manual review. `--docs` also updates the screenshots in the documentation.
  *
- * Words behind it are pages and looks (`wall zh-dark`): only those are taken.
+ * Further arguments restrict the run to the named pages and display variants, for example `wall zh-dark`.
  */
 import { copyFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import process from 'node:process';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { systemRng } from '../../../cluster/base/rng.js';
-import type { TelephonyCallTaker } from '../../../firmware-config/schema/telephony.js';
+import type { TelephonyAgent } from '../../../firmware-config/schema/telephony.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../box/test-box.js';
@@ -33,53 +33,56 @@ const PAGES = [
   'settings',
   'emergency',
 ];
-/** A chart is loaded after its page. */
+/** Pages with a chart, which loads after the page itself. */
 const WITH_CHART = ['overview', 'wall', 'emergency'];
-/** How people look at it: a laptop at a desk, and a screen on the wall. */
-const LOOKS = [
+/** Display variants: language, theme and viewport (a laptop or a wall screen). */
+const VARIANTS = [
   { name: 'zh-dark', language: 'zh', theme: 'dark', width: 1280, height: 720 },
   { name: 'en-light', language: 'en', theme: 'light', width: 1280, height: 720 },
   { name: 'zh-dark-4k', language: 'zh', theme: 'dark', width: 3840, height: 2160 },
   { name: 'en-light-4k', language: 'en', theme: 'light', width: 3840, height: 2160 },
 ] as const;
-/** What the README and docs/panel.md show. */
-const OF_DOCS = ['wall', 'overview', 'nodes', 'emergency'];
-/** Of a 4K screen on a machine that has calls as well. */
-const SHOT_MS_MAX = 120_000;
-/** Until calls wait, ring and talk, and the chart has something to show. */
+/** The screenshots used in the README and docs/panel.md. */
+const DOCS_PAGES = ['wall', 'overview', 'nodes', 'emergency'];
+/** Screenshot timeout. A 4K screenshot is slow on a machine that is also handling calls. */
+const SCREENSHOT_TIMEOUT_MS = 120_000;
+/** How long traffic runs first, so that there are waiting, ringing and connected calls and the chart has data. */
 const TRAFFIC_MS = 50_000;
-/** The demonstration hospital has one each minute. */
-const EMERGENCY_MS_MAX = 90_000;
+/** The demo hospital receives one emergency call per minute. */
+const EMERGENCY_TIMEOUT_MS = 90_000;
 
-/** Whoever looks is one of the call-takers, too. */
+/** Links the screenshot account to an agent so that the seat page has content. */
 async function seatAtPhone(box: Box): Promise<void> {
-  const directory = (await box.askCalls('a', 'directory')) as {
-    readonly callTakers: readonly TelephonyCallTaker[];
+  const directory = (await box.requestCallControl('a', 'directory')) as {
+    readonly agents: readonly TelephonyAgent[];
   };
-  const { id, name, departments, skills, language } = directory.callTakers[1] ?? {};
-  const callTaker = { id, name, departments, skills, language, account: 'li.na' };
-  await box.askCalls('a', 'changePeople', { change: { kind: 'putCallTaker', callTaker }, by: 'pictures' });
+  const { id, name, departments, skills, language } = directory.agents[1] ?? {};
+  const agent = { id, name, departments, skills, language, account: 'li.na' };
+  await box.requestCallControl('a', 'changeStaff', { change: { kind: 'putAgent', agent }, by: 'pictures' });
 }
 
-/** Those that are named; all when none is. */
+/** Returns the items named on the command line, or all items if none is named. */
 function choose<T>(all: readonly T[], isNamed: (one: T) => boolean): readonly T[] {
   const named = all.filter(isNamed);
   return named.length > 0 ? named : all;
 }
 
-/** @param page a route, or `emergency`: the overview while one waits */
+/**
+ * Saves a screenshot of one page.
+ * @param page A route, or `emergency` for the overview while an emergency call is waiting.
+ */
 async function shoot(browser: PanelBrowser, page: string, look: string): Promise<void> {
   await browser.goTo(page === 'emergency' ? 'overview' : page);
   if (WITH_CHART.includes(page)) await browser.page.locator('.chart canvas').waitFor();
   if (page === 'emergency')
-    await browser.page.locator('.emergency-waits').waitFor({ timeout: EMERGENCY_MS_MAX });
+    await browser.page.locator('.emergency-waits').waitFor({ timeout: EMERGENCY_TIMEOUT_MS });
   const path = join(FOLDER, `${page}-${look}.png`);
-  await browser.page.screenshot({ path, timeout: SHOT_MS_MAX });
+  await browser.page.screenshot({ path, timeout: SCREENSHOT_TIMEOUT_MS });
 }
 
-async function main(words: readonly string[]): Promise<void> {
-  const pages = choose(PAGES, (page) => words.includes(page));
-  const looks = choose(LOOKS, ({ name }) => words.includes(name));
+async function main(args: readonly string[]): Promise<void> {
+  const pages = choose(PAGES, (page) => args.includes(page));
+  const looks = choose(VARIANTS, ({ name }) => args.includes(name));
   const { box } = makeTestBox({ isAllDay: true });
   await mkdir(FOLDER, { recursive: true });
   const traffic = new HospitalTraffic({
@@ -94,21 +97,21 @@ async function main(words: readonly string[]): Promise<void> {
   let browser: PanelBrowser | undefined;
   try {
     await box.start();
-    await waitFor('everything is in step', () => isEverythingInSync(box), { deadlineMs: 60_000 });
+    await waitFor('all nodes are in sync', () => isEverythingInSync(box), { deadlineMs: 60_000 });
     await traffic.start();
     browser = await PanelBrowser.open(box);
     await browser.page.goto(`https://${SERVICE_ADDRESSES.a}:8443/`);
-    await browser.makeFirst(await readFirstCode(box, 'a'));
+    await browser.createFirstAccount(await readFirstCode(box, 'a'));
     await browser.page.locator('.queue').first().waitFor();
     await seatAtPhone(box);
     for (const look of looks) {
-      await browser.lookAs(look);
-      // A page that is loaded anew begins its chart anew.
+      await browser.setDisplay(look);
+      // Switching the display variant reloads the page, which restarts its chart.
       if (look === looks[0]) await clock.sleep(TRAFFIC_MS);
       for (const page of pages) await shoot(browser, page, look.name);
     }
-    if (words.includes('--docs'))
-      for (const page of OF_DOCS.filter((one) => pages.includes(one)))
+    if (args.includes('--docs'))
+      for (const page of DOCS_PAGES.filter((one) => pages.includes(one)))
         await copyFile(join(FOLDER, `${page}-zh-dark.png`), join(projectRoot, `docs/panel/${page}.png`));
   } finally {
     await browser?.close();

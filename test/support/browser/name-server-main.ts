@@ -1,6 +1,6 @@
 /**
- * A name server with one name (RFC 1035): all its addresses in each answer, in the order given, as a hospital's has them
- * for the panel. Of anything else it says that there is no such name.
+ * A minimal DNS server (RFC 1035) for one host name. Each response lists all addresses in the given order, as a
+ * hospital's DNS server does for the panel. Any other name gets NXDOMAIN.
  *
  *     node name-server-main.js wardline.hospital.example 10.77.0.11 10.77.0.12 10.78.0.11
  */
@@ -8,9 +8,11 @@ import { createSocket } from 'node:dgram';
 
 const HEADER_BYTES = 12;
 const TYPE_A = 1;
-/** An answer, recursion available; the second also NXDOMAIN. */
+/** Header flags: response with recursion available, and the same with NXDOMAIN. */
 const [FOUND, NO_SUCH_NAME] = [0x8180, 0x8183];
-/** The name of the question again (section 4.1.4), type A, class IN, one second, four bytes. */
+/**
+ * Start of an answer record: a pointer to the question name (section 4.1.4), type A, class IN, TTL 1 s, 4 data bytes.
+ */
 const ANSWER_HEAD = [0xc0, HEADER_BYTES, 0, TYPE_A, 0, 1, 0, 0, 0, 1, 0, 4];
 
 const [name = '', ...addresses] = process.argv.slice(2);
@@ -24,7 +26,7 @@ function answer(query: Buffer): Buffer {
   }
   const end = at + 5;
   const isKnown = labels.join('.').toLowerCase() === name;
-  // Of IPv6, and of whatever else browsers ask, there is nothing.
+  // Queries for AAAA or any other record type get an empty answer.
   const found = isKnown && query.readUInt16BE(at + 1) === TYPE_A ? addresses : [];
   const header = Buffer.alloc(HEADER_BYTES);
   query.copy(header, 0, 0, 2);

@@ -1,4 +1,4 @@
-/** One host name for all nodes, for browsers at the desk of the box (continuity rule 26). */
+/** Gives browsers in the lab site one host name that resolves to all nodes (continuity rule 26). */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
@@ -8,7 +8,10 @@ import { getSpace } from '../../../ops/lab/box-plan.js';
 import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
 import type { TestContext } from '../spec.js';
 
-/** @returns the resolv.conf(5) by which it is asked */
+/**
+ * Starts the DNS server in the browsers' network namespace for the duration of the test.
+ * @returns The path of a resolv.conf(5) that points to it.
+ */
 export async function startNameServer(
   t: TestContext,
   box: Box,

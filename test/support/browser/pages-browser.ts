@@ -1,21 +1,21 @@
 /**
- * The pages in a real browser before a panel in memory: what a test needs of the site it says itself, and it begins
- * within seconds. What people do with a whole site is tried in browser-panel.test.ts.
+ * Runs the pages in a real browser against an in-memory panel. Each test supplies the site state that it needs, and
+ * start-up takes only seconds. panel.test.ts covers the workflows that need a whole site.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
-import type { LivePicture } from '../../../web-admin/site-state/site-snapshot.js';
+import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
-import { EXAMPLE_DIRECTORY, examplePicture } from './example-picture.js';
+import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 
 const CHROMIUM = '/usr/bin/chromium';
 const PANEL = 'https://panel.example';
 const PAGES = join(projectRoot, 'artefacts/panel');
 const STEP_MS = 10_000;
 
-/** In the place of the stream: the page hears what `say` gives it, and a beat each half second. */
+/** Replaces `EventSource` in the page. It emits the events passed to `say`, and a heartbeat every 500 ms. */
 const STREAM = `
   const sources = new Set();
   globalThis.EventSource = class extends EventTarget {
@@ -46,14 +46,14 @@ export interface PagesOptions {
   readonly roles: readonly string[];
   readonly width?: number;
   readonly height?: number;
-  /** Of the computer at the desk. */
+  /** The browser's IANA time zone. */
   readonly zone?: string;
 }
 
 export class PagesBrowser {
   readonly page: Page;
   readonly panel: OpenedPanel;
-  /** What the console has said that it should not have. */
+  /** Console errors and uncaught page errors. */
   readonly errors: string[] = [];
   readonly #browser: Browser;
   readonly #cookie: string;
@@ -70,7 +70,7 @@ export class PagesBrowser {
     page.on('pageerror', (error) => this.errors.push(error.message));
   }
 
-  /** Somebody with these roles is logged in, and the site is as the example has it. */
+  /** Opens a browser that is logged in with the given roles, against the example site. */
   static async open({ roles, width = 1280, height = 720, zone }: PagesOptions): Promise<PagesBrowser> {
     const template = await readFile(join(PAGES, 'index.html'), 'utf8');
     const panel = await openPanel({ pages: { folder: PAGES, template } });
@@ -104,23 +104,23 @@ export class PagesBrowser {
     await route.fulfill({ status: answer.statusCode, headers, body: answer.rawPayload });
   }
 
-  async goTo(route: string, picture: Partial<LivePicture> = {}): Promise<void> {
+  async goTo(route: string, picture: Partial<SiteSnapshot> = {}): Promise<void> {
     await this.page.goto(`${PANEL}/#/${route}`);
     await this.show(picture);
   }
 
-  /** What the stream says from now on. */
-  async show(changes: Partial<LivePicture>): Promise<void> {
+  /** Sends the page the example site snapshot with `changes` applied. */
+  async show(changes: Partial<SiteSnapshot>): Promise<void> {
     await this.page.evaluate(
       (picture) => {
         (globalThis as unknown as { show: (picture: string) => void }).show(picture);
       },
-      JSON.stringify(examplePicture(Date.now(), changes)),
+      JSON.stringify(exampleSnapshot(Date.now(), changes)),
     );
   }
 
-  /** As by the button that stands on most pages. */
-  async speak(language: string): Promise<void> {
+  /** Sets the UI language, as the language button does, and reloads the page. */
+  async setLanguage(language: string): Promise<void> {
     await this.page.evaluate(`localStorage.setItem('wardline.language', '${language}')`);
     await this.page.reload();
   }

@@ -1,4 +1,4 @@
-/** Debian's Chromium at a desk of the box: it reaches the panel over the network of the box, as people do. */
+/** Runs Debian's Chromium inside the lab site, so that it reaches the panel over the site's network as users do. */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -6,21 +6,24 @@ import { chromium, type Browser, type Page, type Response } from 'playwright-cor
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
-import { findEndpoint, findMisfits } from '../panel/find-misfits.js';
+import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';
 
 const CHROMIUM = '/usr/bin/chromium';
 export const PASSWORD = 'a password of the test';
-/** Looked at by people; kept as an artefact of every run. */
+/** Screenshots for manual review, kept as an artefact of every run. */
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
 const STEP_MS = 30_000;
 const TABS_MAX = 40;
 
-/** By its name the panel is asked for passkeys; no DNS of the box knows it. */
+/** Passkeys require a host name. This one is not in the lab site's DNS. */
 export const HOST_NAME = 'wardline.hospital.example';
 
-/** As a computer of the hospital, which trusts the site: with a certificate that it does not, Chromium uses no passkey. */
+/**
+ * Returns Chromium arguments that trust the site's certificate and map `HOST_NAME` to `address`. Chromium disables
+ * passkeys on sites with an untrusted certificate.
+ */
 async function trustSite(box: Box, address: string): Promise<string[]> {
   const read = [
     `openssl s_client -connect ${address}:8443 </dev/null 2>/dev/null`,
@@ -36,9 +39,11 @@ async function trustSite(box: Box, address: string): Promise<string[]> {
 }
 
 export interface BrowserOptions {
-  /** Service address that HOST_NAME leads to; without it, or a resolver, the browser knows addresses only. */
+  /**
+   * The service address that `HOST_NAME` maps to. Without this or `resolver`, the browser can use only IP addresses.
+   */
   readonly named?: string;
-  /** A resolv.conf(5) of its own. */
+  /** Path of a resolv.conf(5) for the browser to use. */
   readonly resolver?: string;
 }
 
@@ -48,7 +53,7 @@ export interface Violation {
   readonly targets: readonly string[];
 }
 
-/** The one-time code as the panel of the node has printed it. */
+/** Reads the one-time code for the first account from the node's panel log. */
 export async function readFirstCode(box: Box, node: string): Promise<string> {
   const printed = await readFile(`${box.stateFolder}/${node}/log/admin.log`, 'utf8');
   return /one-time code ([A-Z2-7-]+)$/m.exec(printed)?.[1] ?? '';
@@ -56,7 +61,7 @@ export async function readFirstCode(box: Box, node: string): Promise<string> {
 
 export class PanelBrowser {
   readonly page: Page;
-  /** What the console has said that it should not have. */
+  /** Console errors, uncaught page errors and API schema mismatches. */
   readonly errors: string[] = [];
   readonly #browser: Browser;
   readonly #axe: string;
@@ -70,21 +75,21 @@ export class PanelBrowser {
       if (message.type() === 'error') this.errors.push(message.text());
     });
     page.on('pageerror', (error) => this.errors.push(error.message));
-    page.on('response', (response) => void this.#compare(response));
+    page.on('response', (response) => void this.#checkSchema(response));
   }
 
-  /** Whatever a page is answered is as the interface describes it. */
-  async #compare(response: Response): Promise<void> {
+  /** Checks a successful JSON response against the API contract and records any mismatch. */
+  async #checkSchema(response: Response): Promise<void> {
     const key = findEndpoint(response.request().method(), new URL(response.url()).pathname);
     const isJson = (response.headers()['content-type'] ?? '').startsWith('application/json');
     if (key === undefined || !isJson || !response.ok()) return;
-    // Whoever leaves a page does not wait for its answers.
+    // The body is unavailable if the browser has navigated away.
     const answer: unknown = await response.json().catch(() => undefined);
-    if (answer !== undefined) this.errors.push(...findMisfits(key, answer));
+    if (answer !== undefined) this.errors.push(...findSchemaMismatches(key, answer));
   }
 
-  /** Asks as a page does. */
-  async ask(path: string): Promise<void> {
+  /** Fetches `path` from within the page. */
+  async fetch(path: string): Promise<void> {
     await this.page.evaluate((url) => fetch(url).then((response) => response.text()), path);
   }
 
@@ -92,25 +97,25 @@ export class PanelBrowser {
     await mkdir(SHOTS, { recursive: true });
     const wrapper = join(box.stateFolder, 'browser.sh');
     const namespace = getSpace(box.plan, 'his').namespace;
-    // In a namespace of mounts that ends with the browser.
+    // The bind mount is in a mount namespace that ends with the browser.
     const mount = resolver === undefined ? '' : `mount --bind ${resolver} /etc/resolv.conf && `;
     const start = `sh -c '${mount}exec ${CHROMIUM} "$@"' sh "$@"`;
     await writeFile(wrapper, `#!/bin/sh\nexec ip netns exec ${namespace} ${start}\n`);
     await chmod(wrapper, 0o755);
     const args = named === undefined ? [] : await trustSite(box, named);
-    return PanelBrowser.#openDesk(await chromium.launch({ executablePath: wrapper, args }));
+    return PanelBrowser.#openContext(await chromium.launch({ executablePath: wrapper, args }));
   }
 
-  /** Somebody else at another desk, who sees the panel at the same time. */
+  /** Opens a separate browser context for a second, concurrent user. */
   openOther(): Promise<PanelBrowser> {
-    return PanelBrowser.#openDesk(this.#browser);
+    return PanelBrowser.#openContext(this.#browser);
   }
 
-  static async #openDesk(browser: Browser): Promise<PanelBrowser> {
+  static async #openContext(browser: Browser): Promise<PanelBrowser> {
     const context = await browser.newContext({
-      // The site has a certificate of its own making.
+      // The site uses a self-signed certificate.
       ignoreHTTPSErrors: true,
-      // What fades is half-transparent for a moment, and colours measured in that moment mean nothing.
+      // Fading elements are briefly translucent, which would falsify contrast checks.
       reducedMotion: 'reduce',
       viewport: { width: 1440, height: 900 },
     });
@@ -124,8 +129,11 @@ export class PanelBrowser {
     await this.#browser.close();
   }
 
-  /** The first account of the site, by the code, up to its authenticator. @returns its key */
-  async beginFirst(code: string): Promise<string> {
+  /**
+   * Creates the site's first account with the one-time code and stops at TOTP enrolment.
+   * @returns The TOTP secret.
+   */
+  async beginFirstAccount(code: string): Promise<string> {
     await this.page.fill('#code', code);
     await this.page.fill('#name', 'li.na');
     await this.page.fill('#displayName', '李娜');
@@ -134,28 +142,34 @@ export class PanelBrowser {
     return (await this.page.locator('.key').innerText()).trim();
   }
 
-  /** Up to its session. @returns the key of its authenticator */
-  async makeFirst(code: string): Promise<string> {
-    const key = await this.beginFirst(code);
-    await this.giveCode(key);
+  /**
+   * Creates the site's first account and completes its login.
+   * @returns The TOTP secret.
+   */
+  async createFirstAccount(code: string): Promise<string> {
+    const key = await this.beginFirstAccount(code);
+    await this.submitTotpCode(key);
     return key;
   }
 
-  async giveCode(key: string): Promise<void> {
+  async submitTotpCode(key: string): Promise<void> {
     await this.page.fill('#code', await this.nextCode(key));
     await this.page.click('button[type=submit]');
   }
 
-  /** A code is good once: whoever is too quick waits for the next. */
+  /** Returns an unused TOTP code. Each code is valid once, so this may wait for the next time step. */
   async nextCode(key: string): Promise<string> {
-    await waitFor('the next code of the authenticator', () => totpStepOf(Date.now()) > this.#usedStep, {
+    await waitFor('the next TOTP time step', () => totpStepOf(Date.now()) > this.#usedStep, {
       deadlineMs: STEP_MS + 5000,
     });
     this.#usedStep = totpStepOf(Date.now());
     return totpCode(decodeBase32(key), this.#usedStep);
   }
 
-  /** As somebody moves who has no mouse. @throws when nothing like it is reached */
+  /**
+   * Presses Tab until an element that matches `selector` has the focus.
+   * @throws If no such element is reached within `TABS_MAX` presses.
+   */
   async tabTo(selector: string): Promise<void> {
     for (let pressed = 0; pressed < TABS_MAX; pressed += 1) {
       if ((await this.page.locator(selector).and(this.page.locator(':focus')).count()) > 0) return;
@@ -169,7 +183,7 @@ export class PanelBrowser {
       (globalThis as unknown as { location: { hash: string } }).location.hash = `/${to}`;
     }, route);
     await this.page.locator('h1').first().waitFor();
-    // What is asked for is there, and so is the page itself.
+    // Wait until both the page and its data have loaded.
     await this.page.waitForFunction(
       () =>
         (
@@ -178,8 +192,8 @@ export class PanelBrowser {
     );
   }
 
-  /** The page is loaded anew, as somebody sees it who has chosen so. */
-  async lookAs(look: {
+  /** Reloads the page with the given language, theme and viewport. */
+  async setDisplay(look: {
     readonly language: string;
     readonly theme: string;
     readonly width: number;
@@ -197,13 +211,13 @@ export class PanelBrowser {
     await this.page.locator('h1').first().waitFor();
   }
 
-  async shoot(name: string): Promise<void> {
+  async screenshot(name: string): Promise<void> {
     await this.page.screenshot({ path: join(SHOTS, `${name}.png`) });
   }
 
-  /** What somebody who cannot see, or cannot see well, would stumble over seriously. */
+  /** Runs axe-core and returns the serious and critical accessibility violations. */
   async findViolations(): Promise<readonly Violation[]> {
-    // Colours on their way to others are nobody's.
+    // Wait for transitions to finish, because intermediate colours would falsify contrast checks.
     await this.page.waitForFunction(() => {
       const { document } = globalThis as unknown as {
         document: {
@@ -218,7 +232,7 @@ export class PanelBrowser {
         );
       return !isMoving && document.querySelector('.ant-btn-loading') === null;
     });
-    // Not as a script of the page: its policy would refuse it, as it should.
+    // Evaluate axe-core directly: the content security policy would block it as a script element.
     await this.page.evaluate(this.#axe);
     return this.page.evaluate(async () => {
       const { axe } = globalThis as unknown as {

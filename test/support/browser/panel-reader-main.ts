@@ -1,19 +1,19 @@
 /**
- * Asks a panel from the place of its readers, as often as told, over connections that stay open. Ends with one line:
- * how long each answer took, and how many were none.
+ * Load generator that sends requests to a panel at a given rate over keep-alive connections. On exit it prints one JSON
+ * line with the response times and the number of failures.
  *
  *     node panel-reader-main.js '{"url":"https://10.77.0.11:8443","cookie":"...","perSecond":200,"seconds":10}'
  */
 import { Agent, get } from 'node:https';
 import { RealClock } from '../../../cluster/base/clock.js';
-import type { ReaderOrder, ReaderReport } from './panel-reader.js';
+import type { LoadOptions, LoadReport } from './panel-reader.js';
 
-/** What pages ask when they are opened. */
+/** The requests that a page makes when it opens. */
 const PATHS = ['/api/session', '/api/live', '/api/directory', '/api/settings'];
 const CONNECTIONS = 40;
 
 const clock = new RealClock();
-const order = JSON.parse(process.argv[2] ?? '{}') as ReaderOrder;
+const order = JSON.parse(process.argv[2] ?? '{}') as LoadOptions;
 const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS, rejectUnauthorized: false });
 const answersMs: number[] = [];
 let failed = 0;
@@ -27,7 +27,7 @@ function ask(path: string): Promise<void> {
       resolve();
     };
     const request = get(`${order.url}${path}`, { agent, headers: { cookie: order.cookie } }, (response) => {
-      // What it costs to read an answer is not the panel's.
+      // Discard the body so that parsing it does not count towards the panel's response time.
       response.resume();
       response.on('end', () => {
         isOver(response.statusCode === 200);
@@ -51,4 +51,4 @@ while (asked.length < order.perSecond * order.seconds) {
 }
 await Promise.all(asked);
 agent.destroy();
-process.stdout.write(`${JSON.stringify({ answersMs, failed } satisfies ReaderReport)}\n`);
+process.stdout.write(`${JSON.stringify({ answersMs, failed } satisfies LoadReport)}\n`);

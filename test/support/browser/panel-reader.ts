@@ -1,31 +1,34 @@
-/** A process that asks a panel from the place of its readers, and tells how long the answers took. */
+/** Runs the panel load generator in the users' network and returns its response times. */
 import { fileURLToPath } from 'node:url';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { inNamespace, run } from '../../../ops/lab/shell.js';
 import { clock } from '../box/test-box.js';
 
-export interface ReaderOrder {
+export interface LoadOptions {
   readonly url: string;
   readonly cookie: string;
   readonly perSecond: number;
   readonly seconds: number;
 }
 
-export interface ReaderReport {
+export interface LoadReport {
   readonly answersMs: readonly number[];
-  /** None, or not 200. */
+  /** Requests that got no response or a status other than 200. */
   readonly failed: number;
 }
 
-/** What is asked in the last second may take its time. */
-const MORE_MS = 60_000;
+/** Extra time for the last requests to complete. */
+const GRACE_MS = 60_000;
 
-/** @throws COMMAND_FAILED */
-export async function readPanel(box: Box, order: ReaderOrder): Promise<ReaderReport> {
+/**
+ * Runs the load generator to completion.
+ * @throws COMMAND_FAILED if the process fails.
+ */
+export async function runPanelLoad(box: Box, options: LoadOptions): Promise<LoadReport> {
   const program = fileURLToPath(new URL('panel-reader-main.js', import.meta.url));
-  const words = [process.execPath, program, JSON.stringify(order)];
+  const words = [process.execPath, program, JSON.stringify(options)];
   const { namespace } = getSpace(box.plan, 'his');
-  const deadlineMs = order.seconds * 1000 + MORE_MS;
-  return JSON.parse(await run(inNamespace(namespace, words), { clock, deadlineMs })) as ReaderReport;
+  const deadlineMs = options.seconds * 1000 + GRACE_MS;
+  return JSON.parse(await run(inNamespace(namespace, words), { clock, deadlineMs })) as LoadReport;
 }

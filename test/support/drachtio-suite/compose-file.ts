@@ -1,13 +1,15 @@
-/** What the suite's docker-compose file says about its machines. Pure; no YAML beyond what that file uses. */
+/**
+ * Reads the hosts from the drachtio-srf suite's docker-compose file. Pure; supports only the YAML that this file uses.
+ */
 
 export interface SuiteHost {
   readonly name: string;
   readonly address: string;
-  /** Scenario that a sipp answers calls with; without one the host is a SIP engine. */
+  /** Scenario with which sipp answers calls. A host without one is a SIP engine. */
   readonly scenario?: string;
 }
 
-/** @throws Error when a service runs something else than a drachtio server or a sipp, or has no address */
+/** @throws Error if the service runs neither drachtio nor sipp, or has no address. */
 function hostOf(name: string, block: string): SuiteHost {
   const address = /^ *ipv4_address: (\S+)$/m.exec(block)?.[1];
   const [program, ...words] = (/^ *command: (.*)$/m.exec(block)?.[1] ?? '').split(' ');
@@ -18,10 +20,10 @@ function hostOf(name: string, block: string): SuiteHost {
   return { name, address, scenario };
 }
 
-/** @param text of docker-compose-testbed.yaml */
+/** @param text Contents of docker-compose-testbed.yaml. */
 export function parseComposeFile(text: string): SuiteHost[] {
   const [, services = ''] = text.split(/^services:$/m);
-  // A service is a name at the first level of indentation, and everything deeper that follows.
+  // A service is a name at the first indentation level plus the deeper lines that follow.
   const [, ...parts] = services.split(/^ {2}([\w-]+):$/m);
   return parts.flatMap((part, index) => (index % 2 === 0 ? [hostOf(part, parts[index + 1] ?? '')] : []));
 }

@@ -1,7 +1,7 @@
 /**
- * A name server for a handful of names, as a function from query to answer. Only A records exist; the other types of
- * a known name, and the SRV names below it (RFC 2782), have an empty answer, so that a client goes on from NAPTR and
- * SRV to A (RFC 3263 section 4).
+ * A minimal DNS server, as a function from query to response. Only A records exist. Other types of a known name, and
+ * the SRV names below it (RFC 2782), get an empty answer, so that a client falls back from NAPTR and SRV to A (RFC 3263
+ * section 4).
  */
 import { isIPv4 } from 'node:net';
 
@@ -16,11 +16,11 @@ const CODE_NO_SUCH_NAME = 3;
 interface Question {
   readonly name: string;
   readonly type: number;
-  /** Header not included. */
+  /** The question section, without the header. */
   readonly bytes: Buffer;
 }
 
-/** @returns undefined for what is no query with one uncompressed name */
+/** Returns undefined unless the query has one uncompressed name. */
 function readQuestion(query: Buffer): Question | undefined {
   const labels: string[] = [];
   let at = HEADER_BYTES;
@@ -35,7 +35,7 @@ function readQuestion(query: Buffer): Question | undefined {
   return { name: labels.join('.').toLowerCase(), type: query.readUInt16BE(at + 1), bytes };
 }
 
-/** Name as a pointer to the question; lifetime 0, because the names are those of one test. */
+/** Builds an A record whose name points to the question. The TTL is 0, because the names exist for one test only. */
 function addressRecord(address: string): Buffer {
   const record = Buffer.from([0xc0, HEADER_BYTES, 0, TYPE_A, 0, CLASS_IN, 0, 0, 0, 0, 0, 4]);
   return Buffer.concat([record, Buffer.from(address.split('.').map(Number))]);
@@ -47,8 +47,8 @@ function isServiceOf(name: string, addresses: ReadonlyMap<string, string>): bool
 }
 
 /**
- * @param addresses name -> IPv4 address
- * @returns undefined when the query deserves no answer
+ * Builds the response to a query, or returns undefined if the query is malformed.
+ * @param addresses IPv4 addresses by name.
  */
 export function answerDnsQuery(query: Buffer, addresses: ReadonlyMap<string, string>): Buffer | undefined {
   const question = query.length < HEADER_BYTES ? undefined : readQuestion(query);

@@ -1,6 +1,6 @@
 /**
- * Loaded before a file of the suite (`node --import`): gives it our modules where it requires `tape`, `config` and
- * its helper that would start containers. The suite's own files stay as they are.
+ * Preloaded before each suite file (`node --import`). Substitutes stubs for `tape`, `config` and the helper that would
+ * start containers, so that the suite's files need no changes.
  */
 import { createRequire, Module } from 'node:module';
 import { dirname, join } from 'node:path';

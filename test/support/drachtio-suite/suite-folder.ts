@@ -1,7 +1,7 @@
 /**
- * The suite as it runs here: a temporary copy of the tests of the installed drachtio-srf, next to the same library.
- * Three things differ: scenarios that sipp 3.6 cannot read are spelt so that it can, the configuration names the
- * engines of the testbed, and the modules `tape`, `config` and `./sipp` are placeholders for stand-ins-main.ts.
+ * Creates a temporary copy of the installed drachtio-srf's tests, linked to the same library. It differs in three ways:
+ * scenarios are escaped so that sipp 3.6 can read them, the configuration points at the testbed's engines, and the
+ * modules `tape`, `config` and `./sipp` are placeholders for stand-ins-main.ts.
  */
 import { cp, mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { projectRoot } from '../project-files.js';
 import { parseComposeFile, type SuiteHost } from './compose-file.js';
 
-/** Host names that tests start a sipp for by themselves; docker would give them any address. */
+/** Hosts on which the tests start sipp themselves. Docker would assign them arbitrary addresses. */
 const HOSTS_OF_TESTS: readonly SuiteHost[] = [
   { name: 'sipp-uas-b-teardown', address: '172.29.0.50', scenario: 'uas.xml' },
 ];
@@ -18,12 +18,15 @@ export const CONTROL_PORT = 9022;
 export const CONTROL_SECRET = 'cymru';
 const STAND_INS = ['tape', 'config'] as const;
 
-/** What the processes of a testbed know; a file in its folder, because some of them run in other namespaces. */
+/**
+ * Settings shared by the testbed's processes. They are stored in a file, because some processes run in other
+ * namespaces.
+ */
 export interface TestbedSettings {
   /** Started before the tests. */
   readonly hosts: readonly SuiteHost[];
   readonly hostsOfTests: readonly SuiteHost[];
-  /** As `config.get(name)` returns it. */
+  /** The values that `config.get(name)` returns. */
   readonly config: Readonly<Record<string, unknown>>;
 }
 
@@ -36,15 +39,15 @@ export async function readSettings(folder: string): Promise<TestbedSettings> {
 }
 
 /**
- * XML forbids "<" in the value of an attribute, and the reader of sipp 3.6 takes ">" in one for the end of the tag.
- * Their entities mean the same.
+ * Escapes "<" and ">" in regexp attributes. XML forbids "<" in an attribute value, and the parser of sipp 3.6 takes ">"
+ * for the end of the tag.
  */
-export function spellScenario(text: string): string {
+export function escapeScenario(text: string): string {
   const spell = (attribute: string): string => attribute.replaceAll('<', '&lt;').replaceAll('>', '&gt;');
   return text.replaceAll(/regexp="[^"]*"/g, spell);
 }
 
-/** Every server of the suite's configuration that is a host of the testbed is reached there. */
+/** Points each server in the suite's configuration at the testbed host of the same name. */
 export function pointAtHosts(
   config: Readonly<Record<string, unknown>>,
   hosts: readonly SuiteHost[],
@@ -57,11 +60,11 @@ export function pointAtHosts(
   return Object.fromEntries(entries);
 }
 
-async function spellScenarios(folder: string): Promise<void> {
+async function escapeScenarios(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
     if (!name.endsWith('.xml')) continue;
     const path = join(folder, name);
-    await writeFile(path, spellScenario(await readFile(path, 'utf8')));
+    await writeFile(path, escapeScenario(await readFile(path, 'utf8')));
   }
 }
 
@@ -75,7 +78,7 @@ async function readSettingsOfSuite(suite: string): Promise<TestbedSettings> {
   return { hosts, hostsOfTests: HOSTS_OF_TESTS, config: pointAtHosts(config, hosts) };
 }
 
-/** What the suite's files require: placeholders, and the one package that they share with the library. */
+/** Creates the packages that the suite requires: the placeholders, and `debug`, which it shares with the library. */
 async function makePackages(suite: string, folder: string): Promise<void> {
   for (const name of STAND_INS) {
     await mkdir(join(folder, name), { recursive: true });
@@ -85,16 +88,16 @@ async function makePackages(suite: string, folder: string): Promise<void> {
   await symlink(dirname(debug), join(folder, 'debug'));
 }
 
-/** @returns the folder; whoever makes it removes it */
+/** Creates the suite folder and returns its path. The caller must remove it. */
 export async function makeSuiteFolder(): Promise<string> {
   const suite = join(projectRoot, 'node_modules/drachtio-srf');
   const folder = await mkdtemp(join(tmpdir(), 'wardline-srf-suite-'));
   for (const name of ['test', 'package.json']) {
     await cp(join(suite, name), join(folder, name), { recursive: true });
   }
-  // A link, so that the library finds its own packages where they are.
+  // A symlink, so that the library resolves its dependencies from their original location.
   await symlink(join(suite, 'lib'), join(folder, 'lib'));
-  await spellScenarios(join(folder, 'test/scenarios'));
+  await escapeScenarios(join(folder, 'test/scenarios'));
   await makePackages(suite, join(folder, 'node_modules'));
   await mkdir(join(folder, 'logs'));
   await writeFile(settingsPathIn(folder), JSON.stringify(await readSettingsOfSuite(suite)));

@@ -1,14 +1,14 @@
-/** The result of one file of the suite, read from what it printed in the Test Anything Protocol. Pure. */
+/** Parses the Test Anything Protocol output of one suite file. Pure. */
 
 export interface TapReport {
   readonly passed: number;
-  /** What each failed assertion is called, with what was said about it. */
+  /** The name and diagnostics of each failed assertion. */
   readonly failures: readonly string[];
-  /** The plan was printed: every test came to its end. */
+  /** Whether the plan was printed, which means that every test finished. */
   readonly isComplete: boolean;
 }
 
-/** Lines between two results that say why the first one failed. */
+/** Returns the diagnostic lines that follow a result. */
 function reasonAfter(lines: readonly string[], index: number): string {
   const rest = lines.slice(index + 1);
   const end = rest.findIndex((line) => !line.startsWith('  '));

@@ -1,7 +1,7 @@
 /**
- * The part of the package `tape` that the suite uses, instead of that package and the ninety that it brings along.
- * As there: tests run one after the other, an assertion never throws, a test is over when it calls `end`, and a test
- * that does not, or asserts after it, has failed.
+ * The subset of `tape` that the suite uses, which avoids that package and its ninety dependencies. As in tape, tests
+ * run in sequence, assertions never throw, and a test finishes by calling `end`. A test fails if it never calls `end`
+ * or asserts afterwards.
  */
 import { once } from 'node:events';
 import { inspect } from 'node:util';

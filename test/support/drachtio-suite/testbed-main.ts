@@ -1,8 +1,8 @@
 /**
- * The network of the suite, run inside of namespaces of its own (network and mounts): addresses, names, engines and
- * the sipp processes that answer calls. Says `testbed ready`; ends with SIGTERM, and all of it with the process.
+ * Runs the suite's testbed in its own network and mount namespaces: addresses, DNS, engines and the answering sipp
+ * processes. Prints `testbed ready` and exits on SIGTERM, together with all its children.
  *
- * Arguments: the suite's folder (suite-folder.ts), the compiled main of the engine.
+ * Arguments: the suite folder (suite-folder.ts) and the engine's compiled entry point.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createSocket } from 'node:dgram';
@@ -15,10 +15,10 @@ import { diesWithParent, run } from '../../../ops/lab/shell.js';
 import { notYet, waitFor } from '../wait.js';
 import type { SuiteHost } from './compose-file.js';
 import { answerDnsQuery } from './dns-answer.js';
-import { answererWords, spawnSipp } from './sipp.js';
+import { answererCommand, spawnSipp } from './sipp.js';
 import { CONTROL_PORT, CONTROL_SECRET, readSettings } from './suite-folder.js';
 
-/** Where the names are served; with its prefix on loopback, callers may have any address of the subnet. */
+/** Address of the DNS server. With its prefix on loopback, callers may use any address of the subnet. */
 const NAMES_ADDRESS = '172.29.0.1';
 const SIP_PORT = 5060;
 const DNS_PORT = 53;
@@ -27,14 +27,17 @@ const [folder = '', engineMain = ''] = process.argv.slice(2);
 const clock = new RealClock();
 const children: ChildProcess[] = [];
 
-/** All on loopback; the engine speaks only for addresses that an interface has, so the subnet alone is not enough. */
+/**
+ * Adds each address to loopback. The subnet alone is not enough, because the engine serves only addresses that are
+ * assigned to an interface.
+ */
 async function openNetwork(hosts: readonly SuiteHost[]): Promise<void> {
   const addresses = [NAMES_ADDRESS, ...hosts.map(({ address }) => address)];
   const lines = addresses.map((address) => `address add ${address}/16 dev lo`);
   await run(['ip', '-batch', '-'], { clock, input: ['link set lo up', ...lines, ''].join('\n') });
 }
 
-/** The engine resolves the suite's names as it resolves all names: with the servers of /etc/resolv.conf. */
+/** Serves the suite's names by DNS, because the engine resolves all names through the servers in /etc/resolv.conf. */
 async function openNames(hosts: readonly SuiteHost[]): Promise<void> {
   const addresses = new Map(hosts.map(({ name, address }) => [name, address]));
   const socket = createSocket('udp4', (query, { port, address }) => {
@@ -69,14 +72,14 @@ async function startEngine({ name, address }: SuiteHost): Promise<void> {
   });
 }
 
-/** Local address and port as /proc/net/udp writes them: hexadecimal, the address in the order of this machine. */
+/** Formats a local address and port as in /proc/net/udp: hexadecimal, with the address in host byte order. */
 function socketText(address: string): string {
   const bytes = Buffer.from(address.split('.').map(Number)).reverse();
   return `${bytes.toString('hex').toUpperCase()}:${SIP_PORT.toString(16).toUpperCase()}`;
 }
 
 async function startAnswerer(host: SuiteHost & { readonly scenario: string }): Promise<void> {
-  const child = spawnSipp(answererWords(folder, host));
+  const child = spawnSipp(answererCommand(folder, host));
   children.push(child);
   child.stdout?.resume();
   child.stderr?.resume();

@@ -1,6 +1,6 @@
 /**
- * Runs drachtio-srf's own integration suite against our SIP engine. One testbed has two engines and all answering
- * sipp processes of the suite.
+ * Runs drachtio-srf's own integration suite against the Wardline SIP engine. A testbed has two engines and all of the
+ * suite's answering sipp processes.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,17 +17,19 @@ import { parseTap, type TapReport } from './tap-report.js';
 const TESTBED_MAIN = fileURLToPath(new URL('./testbed-main.js', import.meta.url));
 const STAND_INS = new URL('./stand-ins-main.js', import.meta.url).href;
 const ENGINE_MAIN = join(projectRoot, 'dist/appliance/sip-engine/main.js');
-/** After a failed assertion a file of the suite waits for its own time limit, up to three minutes. */
+/**
+ * Kill delay after a failed assertion. The suite file would otherwise wait for its own timeout of up to three minutes.
+ */
 const AFTER_FAILURE_MS = 3_000;
-/** After its plan a file has closed everything and ends by itself. */
+/** After printing its plan, a suite file has closed everything and exits by itself. */
 const AFTER_PLAN_MS = 10_000;
 const LOG_CHARACTERS_SHOWN = 4_000;
 
 export interface SuiteFileResult extends TapReport {
-  /** Undefined when it had to be killed. */
+  /** Undefined if the process had to be killed. */
   readonly exitCode: number | undefined;
   readonly output: string;
-  /** What the engines, and each sipp about messages it did not expect, wrote meanwhile. */
+  /** The engine logs and sipp's unexpected-message logs that were written during the run. */
   readonly logs: string;
 }
 
@@ -41,16 +43,16 @@ function captured(child: ChildProcess): () => string {
   return () => output;
 }
 
-/** Kills `child` some time after its output says that nothing more can come. */
+/** Kills `child` shortly after its output shows a failure or the final plan. */
 function guard(child: ChildProcess, output: () => string, signal: AbortSignal): () => void {
   let timer: NodeJS.Timeout | undefined;
   const kill = (): void => void child.kill('SIGKILL');
-  const look = (): void => {
+  const check = (): void => {
     const { failures, isComplete } = parseTap(output());
     if (timer === undefined && (isComplete || failures.length > 0))
       timer = setTimeout(kill, isComplete ? AFTER_PLAN_MS : AFTER_FAILURE_MS);
   };
-  child.stdout?.on('data', look);
+  child.stdout?.on('data', check);
   signal.addEventListener('abort', kill, { once: true });
   return () => {
     clearTimeout(timer);
@@ -67,7 +69,10 @@ export class Testbed {
     this.#folder = folder;
   }
 
-  /** @param name of a file in the suite's folder, without its ending */
+  /**
+   * Runs one suite file.
+   * @param name File name in the suite folder, without the extension.
+   */
   async runFile(name: string, signal: AbortSignal): Promise<SuiteFileResult> {
     const [program, ...args] = diesWithParent([
       'nsenter',
@@ -103,7 +108,7 @@ export class Testbed {
   }
 }
 
-/** Ends with the test or with all tests of a spec, whose context `t` is. */
+/** Starts a testbed that is stopped when the test or spec of context `t` ends. */
 export async function startTestbed(t: TestContext): Promise<Testbed> {
   const folder = await makeSuiteFolder();
   t.defer(() => rm(folder, { recursive: true }));

@@ -1,8 +1,8 @@
-/** What a call at work asks of the house and of SIP, when nothing comes of it: tests say only what they need. */
+/** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
 import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
 import type { CallHouse } from '../../../appliance/call-control/calls/call-session.js';
 
-export const quietSignalling: SignallingPort = {
+export const noopSignalling: SignallingPort = {
   ringBack: () => undefined,
   answer: () => Promise.resolve(true),
   answerWithOffer: () => Promise.resolve(undefined),
@@ -12,10 +12,10 @@ export const quietSignalling: SignallingPort = {
   call: () => undefined,
   end: () => undefined,
   renegotiate: () => Promise.resolve(''),
-  ask: () => undefined,
+  probeDialog: () => undefined,
   notifyReferral: () => undefined,
   addressOf: () => undefined,
-  toldTo: () => undefined,
+  lastSentSdp: () => undefined,
   forget: () => undefined,
   adoptLegs: () => Promise.resolve(new Set()),
   findReplaced: () => undefined,
@@ -33,7 +33,7 @@ export const quietHouse: CallHouse = {
   enqueue: () => undefined,
   leaveQueue: () => undefined,
   moveInQueue: () => undefined,
-  keepPlace: () => undefined,
+  requestCallback: () => undefined,
   raiseEmergency: () => undefined,
   undoEmergency: () => undefined,
   claimOffer: () => undefined,

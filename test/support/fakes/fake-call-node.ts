@@ -1,6 +1,6 @@
 /**
- * Call control of a node whose SIP, relay and live state are in the hands of the test: what it asks of SIP is written down, and
- * nobody answers by himself. Two of them can be partners.
+ * Runs real call control with fake SIP, rtpengine and live state. SIP commands are recorded, and no leg answers until
+ * the test makes it. Two instances can be connected as partners.
  */
 import { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
@@ -11,7 +11,7 @@ import type {
 } from '../../../appliance/call-control/ports/signalling-port.js';
 import { mediaErrors } from '../../../appliance/call-control/media/errors.js';
 import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
-import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
+import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
 import type { FakeClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { seededRng } from '../../../cluster/base/rng.js';
@@ -19,7 +19,7 @@ import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
-import { FakeLiveFacts } from './fake-live-facts.js';
+import { FakeLiveRecords } from './fake-live-facts.js';
 
 const documents = parseExampleCalls(parseSite(exampleSite()), true);
 const SERVICE_ADDRESSES = new Map([
@@ -30,41 +30,41 @@ const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export class FakeCallNode {
   readonly control: CallControl;
-  readonly facts: FakeLiveFacts;
-  /** What SIP was asked for: `INVITE <leg>`, `200 <leg>`, `end <leg>`. */
+  readonly facts: FakeLiveRecords;
+  /** The SIP commands issued, such as `INVITE <leg>`, `200 <leg>` and `end <leg>`. */
   readonly said: string[] = [];
-  /** Legs that were ended because somebody else has answered. */
-  readonly missedNothing: string[] = [];
-  /** Legs that go elsewhere when this process hangs. */
+  /** Legs that were ended because the call was answered elsewhere. */
+  readonly answeredElsewhere: string[] = [];
+  /** Legs that the SIP engine would send to the fallback if this process hung. */
   readonly promised: string[] = [];
-  /** Legs that had a re-INVITE, in its order. */
+  /** Legs that were sent a re-INVITE, in order. */
   readonly renegotiated: string[] = [];
-  /** Where each leg was called, by its id. */
+  /** The address at which each leg was called, by leg ID. */
   readonly addresses = new Map<string, string>();
-  /** What subscriptions were told last, by their id. */
+  /** The last notification of each subscription, by subscription ID. */
   readonly notices = new Map<string, Notice>();
-  /** Why each call of this node ended, by its id. */
+  /** The end reason of each call on this node, by call ID. */
   readonly records = new Map<string, string>();
-  /** What stands in the record of each call as dialled. */
+  /** The dialled number in each CDR, by call ID. */
   readonly dialled = new Map<string, string>();
-  /** Triggers, in the log of which it stands. */
+  /** IDs of the triggers that were recorded as undone. */
   readonly undone: string[] = [];
-  /** Calls that its relay has made copies of the partner's. */
+  /** Media sessions that rtpengine demoted to replicas of the partner's. */
   readonly givenBack: string[] = [];
-  /** How long the relay takes. */
+  /** The response time that the fake rtpengine reports. */
   relayMs = 0;
-  isRelayIll = false;
-  /** Whoever offers nothing hangs up before the relay has his answer. */
+  isRelayUnhealthy = false;
+  /** Makes a caller that sent no SDP offer hang up before rtpengine has processed its answer. */
   isHasty = false;
-  /** Who calls wants to take a place in this call. */
+  /** The dialog that incoming INVITEs ask to replace. */
   replaced: ReplacedDialog | undefined;
   readonly #id: string;
   readonly #clock: FakeClock;
   #partner: FakeCallNode | undefined;
   #calls = 0;
 
-  /** @param facts of the process before */
-  constructor(id: 'a' | 'b', clock: FakeClock, facts = new FakeLiveFacts()) {
+  /** @param facts Live state left by the previous process. */
+  constructor(id: 'a' | 'b', clock: FakeClock, facts = new FakeLiveRecords()) {
     this.#id = id;
     this.#clock = clock;
     this.facts = facts;
@@ -92,12 +92,12 @@ export class FakeCallNode {
       media: this.#media(),
       ports: { sip: 5060, sipTls: 5061 },
       signalling: this.#signalling(),
-      prompts: new PromptFiles('/prompts', () => ['zh']),
+      prompts: new PromptResolver('/prompts', () => ['zh']),
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: () => undefined,
         onClosed: ({ callId }, reason) => void this.records.set(callId, reason),
-        onLetGo: () => undefined,
+        onHandedOff: () => undefined,
         onTrigger: (callId) => `trigger of ${callId}`,
         onUndone: (triggerId) => void this.undone.push(triggerId),
         onDisposition: () => undefined,
@@ -105,7 +105,7 @@ export class FakeCallNode {
       },
       nextCallId: () => `${id}${String((this.#calls += 1))}`,
       credentialsOf: (trunkId) => ({ username: trunkId, password: 'secret' }),
-      isIsland: () => Promise.resolve(false),
+      isIsolated: () => Promise.resolve(false),
       isFenced: () => false,
       onCopies: () => undefined,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
@@ -115,7 +115,7 @@ export class FakeCallNode {
     this.control.start();
   }
 
-  /** The link between the two is up from now on. */
+  /** Brings up the link to the partner. */
   connect(partner: FakeCallNode): void {
     this.#partner = partner;
     partner.#partner = this;
@@ -131,9 +131,10 @@ export class FakeCallNode {
   }
 
   /**
-   * @param sipCallId another one: the phone was started anew
-   * @param aor whose phone it says that it is
-   * @returns the status of the answer
+   * Registers a phone.
+   * @param sipCallId A new value simulates a phone restart.
+   * @param aor The address of record that the phone claims.
+   * @returns The SIP status code.
    */
   register(extension: string, sipCallId = extension, aor = extension): number {
     const contact = { uri: `sip:${extension}@10.77.0.100`, expiresSeconds: 3600 };
@@ -150,20 +151,21 @@ export class FakeCallNode {
   }
 
   /**
-   * @param from a number outside, or the extension of a phone
-   * @param home whose service address is called
-   * @param sdp empty: he offers nothing
-   * @returns the id of the call
+   * Simulates a new incoming call.
+   * @param from An external number or a phone's extension.
+   * @param home The home node of the service address that is called.
+   * @param sdp The SDP offer, or an empty string for none.
+   * @returns The call ID.
    */
   calls(from: string, dialled: string, home = this.#id, sdp = 'offer'): string {
     const sipCallId = `${from} ${String(this.#clock.monotonicMs())}`;
     const callId = this.control.callIdFor(sipCallId, false);
-    this.comes(callId, sipCallId, from, dialled, home, sdp);
+    this.receiveInvite(callId, sipCallId, from, dialled, home, sdp);
     return callId;
   }
 
-  /** An INVITE, of a call that may be known. */
-  comes(
+  /** Delivers an INVITE with the given IDs, which may belong to a known call. */
+  receiveInvite(
     callId: string,
     sipCallId: string,
     from: string,
@@ -224,7 +226,7 @@ export class FakeCallNode {
       },
       end: (legId, isTaken) => {
         say('end', legId);
-        if (isTaken === true) this.missedNothing.push(legId);
+        if (isTaken === true) this.answeredElsewhere.push(legId);
       },
       ringBack: (legId) => {
         say('180', legId);
@@ -234,7 +236,7 @@ export class FakeCallNode {
         this.renegotiated.push(legId);
         return Promise.resolve('answer');
       },
-      ask: (legId) => {
+      probeDialog: (legId) => {
         say('UPDATE', legId);
       },
       answerWithOffer: (legId) => {
@@ -243,7 +245,7 @@ export class FakeCallNode {
       },
       keepServing: (legId) => void this.promised.push(legId),
       addressOf: () => undefined,
-      toldTo: () => undefined,
+      lastSentSdp: () => undefined,
       forget: () => undefined,
       forgetSubscriptions: () => undefined,
       adoptLegs: () => Promise.resolve(new Set()),
@@ -260,7 +262,7 @@ export class FakeCallNode {
 
   #media(): MediaPort {
     const sdp = (): Promise<string> =>
-      this.isRelayIll
+      this.isRelayUnhealthy
         ? Promise.reject(mediaErrors.MEDIA_NO_ANSWER({ command: 'offer', deadlineMs: 1500 }))
         : Promise.resolve('relay');
     const done = (): Promise<void> => Promise.resolve();
@@ -281,7 +283,7 @@ export class FakeCallNode {
       unblock: done,
       findLost: done,
       stopPlaying: done,
-      writeDown: done,
+      persistCall: done,
       takeOver: done,
       play: () => Promise.resolve({ lengthMs: 1000 }),
       giveBack: (mediaCallId) => {

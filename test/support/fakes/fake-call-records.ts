@@ -1,22 +1,22 @@
-/** Records of calls in memory: what is told can be read at once. Under the same contract as the store. */
+/** In-memory CDR store in which writes are visible immediately. It follows the same contract as the real store. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type {
   CallbackRecord,
   CallEnd,
   CallFacts,
-  CallRecordPort,
+  CdrPort,
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
 } from '../../../cluster/store/cdr/cdr-port.js';
 import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
 import {
-  PLACING_STEPS,
+  QUEUEING_STEPS,
   type CallFilter,
   type CallHistory,
-  type CallRecord,
-  type CallRecordCounts,
-  type CallRecordReadPort,
+  type Cdr,
+  type CdrCounts,
+  type CdrReadPort,
   type PastTrigger,
   type RecordedStep,
   type RecordedTrigger,
@@ -29,7 +29,7 @@ const UNKNOWN = {
   isEmergency: false,
   answeredWallMs: null,
   seat: null,
-  callTaker: null,
+  agent: null,
   recording: null,
   endedWallMs: null,
   waitedMs: null,
@@ -39,10 +39,10 @@ const UNKNOWN = {
   disposition: null,
 };
 
-export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, CallbackReadPort {
+export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
   readonly #node: string;
   readonly #clock: Clock;
-  readonly #calls = new Map<string, CallRecord>();
+  readonly #calls = new Map<string, Cdr>();
   readonly #left = new Set<string>();
   readonly #steps: (RecordedStep & { readonly callId: string })[] = [];
   readonly #triggers: RecordedTrigger[] = [];
@@ -126,7 +126,7 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     return [];
   }
 
-  findCalls(filter: CallFilter): Promise<readonly CallRecord[]> {
+  findCalls(filter: CallFilter): Promise<readonly Cdr[]> {
     const {
       fromWallMs,
       toWallMs,
@@ -143,9 +143,9 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
       .filter(({ caller, dialled }) => caller.includes(number) || dialled.includes(number))
       .filter((call) => department === undefined || this.#departmentsOf(call).includes(department))
       .filter(
-        ({ callTaker, seat }) =>
+        ({ agent, seat }) =>
           handlers === undefined ||
-          handlers.callTakers.includes(callTaker ?? '') ||
+          handlers.agents.includes(agent ?? '') ||
           handlers.seats.includes(seat ?? ''),
       )
       .filter((call) => isEmergency === undefined || call.isEmergency === isEmergency)
@@ -155,8 +155,8 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     return Promise.resolve(found.slice(0, limit));
   }
 
-  #departmentsOf({ callId, department }: CallRecord): readonly (string | null)[] {
-    const placed = this.#steps.filter((step) => step.callId === callId && PLACING_STEPS.includes(step.kind));
+  #departmentsOf({ callId, department }: Cdr): readonly (string | null)[] {
+    const placed = this.#steps.filter((step) => step.callId === callId && QUEUEING_STEPS.includes(step.kind));
     return [department, ...placed.map(({ detail }) => detail['department'] ?? '')];
   }
 
@@ -186,24 +186,24 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     return Promise.resolve(found.slice(0, limit));
   }
 
-  counts(): Promise<CallRecordCounts> {
+  counts(): Promise<CdrCounts> {
     const openCalls = [...this.#calls.values()].filter((call) => call.endedWallMs === null).length;
     const waiting = [...this.#callbacks.values()].filter(({ entry }) => entry.state === 'waiting');
     return Promise.resolve({ openCalls, callbacksWaiting: waiting.length, backlog: undefined });
   }
 }
 
-type Place = Pick<CallRecord, 'openedWallMs' | 'callId'>;
-type TriggerPlace = Pick<RecordedTrigger, 'wallMs' | 'triggerId'>;
+type CallCursor = Pick<Cdr, 'openedWallMs' | 'callId'>;
+type TriggerCursor = Pick<RecordedTrigger, 'wallMs' | 'triggerId'>;
 
 function compareIds(one: string, other: string): number {
   return one < other ? -1 : Number(one > other);
 }
 
-function compare(one: Place, other: Place): number {
+function compare(one: CallCursor, other: CallCursor): number {
   return one.openedWallMs - other.openedWallMs || compareIds(one.callId, other.callId);
 }
 
-function compareTriggers(one: TriggerPlace, other: TriggerPlace): number {
+function compareTriggers(one: TriggerCursor, other: TriggerCursor): number {
   return one.wallMs - other.wallMs || compareIds(one.triggerId, other.triggerId);
 }

@@ -1,20 +1,20 @@
-/** Versions of documents in memory; away when it is told so. */
+/** In-memory store of versioned configurations. Set `isAway` to make it unavailable. */
 import { clusterErrors } from '../../../cluster/errors.js';
 import type {
-  ConfigurationDocumentsPort,
-  DocumentVersion,
-  StoredDocument,
+  ConfigVersionsPort,
+  ConfigVersion,
+  StoredConfig,
 } from '../../../cluster/store/config/config-versions-port.js';
 
-export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
+export class FakeConfigVersions implements ConfigVersionsPort {
   isAway = false;
   hasLeader = true;
-  /** Of the active document of any kind, as a node has it that is behind. */
-  copy: StoredDocument | undefined;
-  #documents: StoredDocument[] = [];
+  /** If set, `findActive` returns this for every kind, simulating a stale replica. */
+  copy: StoredConfig | undefined;
+  #documents: StoredConfig[] = [];
   #nowMs = 0;
 
-  async add(kind: string, json: string, createdBy: string): Promise<DocumentVersion> {
+  async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
     await this.#reach();
     const known = this.#documents.find((one) => one.kind === kind && one.json === json);
     return versionOf(known ?? this.#put(kind, json, createdBy));
@@ -32,7 +32,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
     version: number,
     activatedBy: string,
     insteadOf?: number,
-  ): Promise<DocumentVersion> {
+  ): Promise<ConfigVersion> {
     const wanted = await this.getVersion(kind, version);
     const active = this.#documents.find((one) => one.kind === kind && one.isActive);
     const isExpected =
@@ -41,7 +41,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
     return this.#activate(kind, version, activatedBy);
   }
 
-  #activate(kind: string, version: number, activatedBy: string): DocumentVersion {
+  #activate(kind: string, version: number, activatedBy: string): ConfigVersion {
     const activated = {
       isActive: true,
       activatedBy,
@@ -55,7 +55,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
         : { ...one, isActive: false };
     });
     return versionOf(
-      this.#documents.find((one) => one.kind === kind && one.version === version) as StoredDocument,
+      this.#documents.find((one) => one.kind === kind && one.version === version) as StoredConfig,
     );
   }
 
@@ -63,7 +63,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
     kind: string,
     change: (json: string | undefined) => string | Promise<string>,
     changedBy: string,
-  ): Promise<DocumentVersion> {
+  ): Promise<ConfigVersion> {
     await this.#reach();
     const before = this.#findActive(kind);
     const json = await change(before?.json);
@@ -73,7 +73,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
     return this.#activate(kind, version, changedBy);
   }
 
-  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<DocumentVersion> {
+  async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
     await this.#reach();
     const active = this.#documents.find((one) => one.kind === kind && one.isActive);
     if (insteadOf !== undefined && insteadOf !== active?.version)
@@ -92,35 +92,35 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
     return activated;
   }
 
-  async findActive(kind: string): Promise<StoredDocument | undefined> {
+  async findActive(kind: string): Promise<StoredConfig | undefined> {
     await this.#reach();
     return this.copy ?? this.#findActive(kind);
   }
 
-  async findActiveAtLeader(kind: string): Promise<StoredDocument | undefined> {
+  async findActiveAtLeader(kind: string): Promise<StoredConfig | undefined> {
     await this.#reach();
     if (!this.hasLeader) throw clusterErrors.STORE_NO_LEADER({ host: 'fake', port: 0 });
     return this.#findActive(kind);
   }
 
-  async getVersion(kind: string, version: number): Promise<StoredDocument> {
+  async getVersion(kind: string, version: number): Promise<StoredConfig> {
     await this.#reach();
     const found = this.#documents.find((one) => one.kind === kind && one.version === version);
     if (found === undefined) throw clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version: String(version) });
     return found;
   }
 
-  async list(kind: string): Promise<readonly DocumentVersion[]> {
+  async list(kind: string): Promise<readonly ConfigVersion[]> {
     await this.#reach();
     const some = this.#documents.filter((one) => one.kind === kind).map(versionOf);
     return some.sort((a, b) => b.version - a.version);
   }
 
-  #findActive(kind: string): StoredDocument | undefined {
+  #findActive(kind: string): StoredConfig | undefined {
     return this.#documents.find((one) => one.kind === kind && one.isActive);
   }
 
-  #put(kind: string, json: string, createdBy: string): StoredDocument {
+  #put(kind: string, json: string, createdBy: string): StoredConfig {
     const version = this.#documents.filter((one) => one.kind === kind).length + 1;
     const fresh = { isActive: false, activatedBy: null, activatedWallMs: null, isRolledBack: false };
     const document = {
@@ -142,7 +142,7 @@ export class FakeConfigurationDocuments implements ConfigurationDocumentsPort {
   }
 }
 
-function versionOf(document: StoredDocument): DocumentVersion {
+function versionOf(document: StoredConfig): ConfigVersion {
   const { kind, version, sha256, createdBy, createdWallMs } = document;
   const { isActive, activatedBy, activatedWallMs, isRolledBack } = document;
   return {

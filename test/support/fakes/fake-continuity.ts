@@ -1,4 +1,7 @@
-/** Two partners' records in memory, under the same contract as Redis (test/contract/continuity.test.ts). */
+/**
+ * In-memory continuity store for two partners. It follows the same contract as the Redis implementation
+ * (test/contract/continuity.test.ts).
+ */
 import type {
   ContinuityPort,
   ContinuityState,
@@ -17,14 +20,14 @@ export class FakeContinuity implements ContinuityPort {
   #isPartnerUnreadable = false;
   readonly #resetListeners: (() => void)[] = [];
   readonly #stateListeners: ((state: ContinuityState) => void)[] = [];
-  /** Every change in its order, for tests that look at it: `put a1 dialog-7`. */
+  /** Every change in order, such as `put a1 dialog-7`. */
   readonly changes: string[] = [];
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Each reads what the other puts. */
+  /** Creates two stores, each of which can read the other's records. */
   static pair(clock: Clock): readonly [FakeContinuity, FakeContinuity] {
     const pair = [new FakeContinuity(clock), new FakeContinuity(clock)] as const;
     pair[0].#partner = pair[1];
@@ -70,12 +73,12 @@ export class FakeContinuity implements ContinuityPort {
     this.#stateListeners.push(listener);
   }
 
-  /** How long the partner takes to acknowledge. */
+  /** Sets how long the partner takes to acknowledge. */
   setDelayMs(delayMs: number): void {
     this.#delayMs = delayMs;
   }
 
-  /** `away`: what is put is lost, as in a Redis that was away for too long. */
+  /** Sets the state. Writes are lost while it is `away`, as with a Redis that has been unavailable for too long. */
   setState(state: ContinuityState): void {
     if (state === this.#state) return;
     this.#state = state;
@@ -86,14 +89,14 @@ export class FakeContinuity implements ContinuityPort {
     this.#isPartnerUnreadable = isUnreadable;
   }
 
-  /** The store comes back empty, and everything is put again. */
+  /** Simulates a restart with an empty store and notifies the reset listeners, which write everything again. */
   restartEmpty(): void {
     this.setState('paired');
     this.#own.clear();
     for (const listener of this.#resetListeners) listener();
   }
 
-  /** What this node's store holds, also while it cannot be asked. */
+  /** Returns the contents of this node's store, even while it is unavailable. */
   readAll(addressId: string): readonly StoredRecord[] {
     return [...this.#recordsOf(addressId)].map(([key, record]) => ({ key, record }));
   }

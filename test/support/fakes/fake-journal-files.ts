@@ -1,15 +1,15 @@
-/** A disk in memory that can be full, broken, or lose what was not synchronised. */
+/** An in-memory disk that can be full, fail, or lose unsynchronised data. */
 import type { AppendableFile, JournalFiles } from '../../../cluster/store/journal-files.js';
 
 export class FakeJournalFiles implements JournalFiles {
   readonly contents = new Map<string, Buffer>();
-  /** One per fdatasync. */
+  /** Number of successful appends, each of which stands for one fdatasync. */
   appends = 0;
-  /** Bytes that still fit. A write that does not fit is written as far as it does. */
+  /** Free space. A write that does not fit is truncated and fails. */
   freeBytes = Infinity;
-  /** What reading says instead. */
+  /** If set, reads fail with this error. */
   readError: Error | undefined;
-  /** Appends wait for it. */
+  /** Appends wait for this promise. */
   gate: Promise<void> = Promise.resolve();
 
   constructor(contents: Readonly<Record<string, Buffer>> = {}) {

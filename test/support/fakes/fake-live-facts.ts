@@ -1,25 +1,25 @@
-/** Live facts in memory, under the same contract as those in Redis. */
+/** In-memory live-state records. They follow the same contract as the Redis implementation. */
 import {
-  FACTS_VERSION,
-  type FactKind,
-  type LiveFactsPort,
-  type LiveFactsStatus,
+  LIVE_RECORDS_VERSION,
+  type LiveRecordKind,
+  type LiveRecordsPort,
+  type LiveRecordsStatus,
 } from '../../../cluster/live-state/live-records-port.js';
 
-export class FakeLiveFacts implements LiveFactsPort {
+export class FakeLiveRecords implements LiveRecordsPort {
   readonly #texts = new Map<string, string>();
-  /** It answers no question. */
+  /** If true, reads fail. */
   isAway = false;
 
-  put(kind: FactKind, id: string, fact: object): void {
-    this.#texts.set(`${kind} ${id}`, JSON.stringify({ ...fact, v: FACTS_VERSION }));
+  put(kind: LiveRecordKind, id: string, fact: object): void {
+    this.#texts.set(`${kind} ${id}`, JSON.stringify({ ...fact, v: LIVE_RECORDS_VERSION }));
   }
 
-  remove(kind: FactKind, id: string): void {
+  remove(kind: LiveRecordKind, id: string): void {
     this.#texts.delete(`${kind} ${id}`);
   }
 
-  all(kind: FactKind): Promise<ReadonlyMap<string, unknown>> {
+  all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>> {
     if (this.isAway) return Promise.reject(new Error('no answer'));
     const own = [...this.#texts].filter(([key]) => key.startsWith(`${kind} `));
     return Promise.resolve(
@@ -27,7 +27,7 @@ export class FakeLiveFacts implements LiveFactsPort {
     );
   }
 
-  status(): LiveFactsStatus {
+  status(): LiveRecordsStatus {
     return { isReachable: true, unsent: 0 };
   }
 }

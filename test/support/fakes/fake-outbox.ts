@@ -1,4 +1,4 @@
-/** An outbox that only notes what is put, and can be started again with what was kept. */
+/** An outbox that only records its entries. Pass `kept` to a new instance to simulate a restart. */
 import type { OutboxEntry, OutboxPort } from '../../../cluster/store/outbox-port.js';
 
 export class FakeOutbox implements OutboxPort {

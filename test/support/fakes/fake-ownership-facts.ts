@@ -1,16 +1,19 @@
-/** Two partners' facts in memory, under the same contract as the live state (test/contract/ownership-facts.test.ts). */
+/**
+ * In-memory ownership records of two partners. They follow the same contract as live state
+ * (test/contract/ownership-records.test.ts).
+ */
 import { clusterErrors } from '../../../cluster/errors.js';
-import type { OwnershipFactsPort } from '../../../cluster/ownership/ownership-records-port.js';
+import type { OwnershipRecordsPort } from '../../../cluster/ownership/ownership-records-port.js';
 
-export class FakeOwnershipFacts implements OwnershipFactsPort {
+export class FakeOwnershipRecords implements OwnershipRecordsPort {
   readonly #own = new Map<string, string>();
-  #partner: FakeOwnershipFacts | undefined;
+  #partner: FakeOwnershipRecords | undefined;
   #isAway = false;
   #isHanging = false;
 
-  /** Each becomes the other's partner. */
-  static pair(): readonly [FakeOwnershipFacts, FakeOwnershipFacts] {
-    const pair = [new FakeOwnershipFacts(), new FakeOwnershipFacts()] as const;
+  /** Creates two instances that are partners of each other. */
+  static pair(): readonly [FakeOwnershipRecords, FakeOwnershipRecords] {
+    const pair = [new FakeOwnershipRecords(), new FakeOwnershipRecords()] as const;
     pair[0].#partner = pair[1];
     pair[1].#partner = pair[0];
     return pair;
@@ -20,12 +23,12 @@ export class FakeOwnershipFacts implements OwnershipFactsPort {
     this.#isAway = isAway;
   }
 
-  /** A live state that lost its power comes back empty. */
+  /** Simulates a power loss, after which live state is empty. */
   restartEmpty(): void {
     this.#own.clear();
   }
 
-  /** A live state that takes commands and answers none. */
+  /** Makes live state accept commands without ever replying. */
   hang(): void {
     this.#isHanging = true;
   }

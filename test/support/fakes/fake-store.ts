@@ -1,4 +1,4 @@
-/** A store that notes what it is told and fails when it is told to. It knows no SQL. */
+/** A store that records statements and fails on demand. It does not interpret SQL. */
 import { clusterErrors } from '../../../cluster/errors.js';
 import { refusalOf } from '../../../cluster/store/refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../../../cluster/store/store-port.js';
@@ -6,15 +6,18 @@ import type { ReadLevel, Row, Statement, StorePort } from '../../../cluster/stor
 const WHERE = { host: 'fake', port: 0 };
 
 export class FakeStore implements StorePort {
-  /** Requests that were written, in their order. */
+  /** The requests that were written, in order. */
   readonly requests: (readonly Statement[])[] = [];
-  /** Of all requests, also those that failed. */
+  /** Number of requests, including failed ones. */
   attempts = 0;
-  /** `away`: not written. `unknown`: written, and said to be without a leader; its own copy answers all the same. */
+  /**
+   * `away`: nothing is written. `unknown`: the write succeeds but reports that there is no leader; reads from the local
+   * replica still work.
+   */
   state: 'up' | 'away' | 'unknown' = 'up';
-  /** Why a statement is refused; undefined: it is not. */
+  /** Returns the reason for rejecting a statement, or undefined to accept it. */
   refusal: (statement: Statement) => string | undefined = () => undefined;
-  /** Answers of the queries to come. */
+  /** Results for the next queries, in order. */
   readonly answers: (readonly Row[])[] = [];
 
   get statements(): readonly Statement[] {

@@ -1,12 +1,12 @@
-/** Accounts in memory, as the store has them; away when it is told to be. */
+/** An in-memory identity store. A test can make it unavailable. */
 import { clusterErrors } from '../../../cluster/errors.js';
 import type {
   AccountRecord,
   ApprovalRecord,
   AuditEntry,
-  AuditPlace,
-  CopySince,
-  IdentityCopy,
+  AuditCursor,
+  SnapshotSince,
+  IdentitySnapshot,
   IdentityJournalPort,
   IdentityPort,
   PanelNodeRecord,
@@ -16,7 +16,7 @@ import { mergeApprovals } from '../../../web-admin/auth/identity-cache.js';
 
 export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
   isAway = false;
-  /** The copy of a node that has not applied the latest; undefined: it has. */
+  /** The accounts that a stale replica returns; undefined when the replica is up to date. */
   oldCopy: readonly AccountRecord[] | undefined;
   readonly accounts = new Map<string, AccountRecord>();
   readonly nodes = new Map<string, PanelNodeRecord>();
@@ -24,7 +24,7 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
   readonly approvals: ApprovalRecord[] = [];
   readonly entries: AuditEntry[] = [];
 
-  async readCopy({ revokedWallMs, requestedWallMs }: CopySince): Promise<IdentityCopy> {
+  async readSnapshot({ revokedWallMs, requestedWallMs }: SnapshotSince): Promise<IdentitySnapshot> {
     this.#refuse();
     const revocations = this.revocations.filter(
       (one) => one.beforeWallMs >= revokedWallMs || this.accounts.has(one.subject),
@@ -72,9 +72,9 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
     return found.filter(({ requestedWallMs }) => requestedWallMs < beforeWallMs).slice(0, limit);
   }
 
-  async findAudit(before: AuditPlace, limit: number): Promise<readonly AuditEntry[]> {
+  async findAudit(before: AuditCursor, limit: number): Promise<readonly AuditEntry[]> {
     this.#refuse();
-    const isEarlier = (one: AuditPlace, other: AuditPlace): boolean =>
+    const isEarlier = (one: AuditCursor, other: AuditCursor): boolean =>
       one.wallMs < other.wallMs || (one.wallMs === other.wallMs && one.entryId < other.entryId);
     return this.entries
       .filter((one) => isEarlier(one, before))

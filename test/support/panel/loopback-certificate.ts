@@ -1,4 +1,4 @@
-/** A certificate for servers of a test at 127.0.0.1; it is its own authority. */
+/** Creates a self-signed certificate for test servers on 127.0.0.1. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
@@ -23,7 +23,10 @@ export function makeLoopbackCertificate(folder: string): {
   return { key, certificate };
 }
 
-/** Of an authority that comes without its own certificate, as that of a hospital does. @param days negative: it has ended */
+/**
+ * Creates a certificate signed by a CA whose own certificate is not included, as a hospital typically supplies it.
+ * @param days Validity in days; a negative value gives an expired certificate.
+ */
 export function makeHospitalCertificate(
   folder: string,
   days: number,

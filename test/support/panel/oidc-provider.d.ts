@@ -1,4 +1,4 @@
-/** The package has no types; this is what the tests use of it. */
+/** oidc-provider ships no types. These declarations cover what the tests use. */
 declare module 'oidc-provider' {
   import type { IncomingMessage, ServerResponse } from 'node:http';
 

@@ -1,25 +1,24 @@
-/** A panel without a network: the real routes and rules, with the world around them in memory. */
+/** Builds a panel without a network: the real routes and rules, with in-memory dependencies. */
 import { generateKeyPairSync } from 'node:crypto';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import { createIdSource } from '../../../cluster/base/ids.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { seededRng } from '../../../cluster/base/rng.js';
-import type {
-  CallFilter,
-  CallHistory,
-  CallRecord,
-  CallRecordReadPort,
-} from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import { IdentityBook } from '../../../web-admin/auth/identity-cache.js';
-import { Identity, type House } from '../../../web-admin/auth/identity.js';
+import { IdentityCache } from '../../../web-admin/auth/identity-cache.js';
+import { Identity, type IdentityProviders } from '../../../web-admin/auth/identity.js';
 import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
 import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
 import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
-import { LiveWatch, type OrdersPort, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
+import {
+  LiveMonitor,
+  type CommandsPort,
+  type PeersPort,
+} from '../../../web-admin/site-state/live-monitor.js';
 import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
 import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
@@ -42,7 +41,7 @@ export const FRESH: NodeStatus = {
 export const FIRST_CODE = 'ABCD-EFGH-2345-6723-AAAA';
 export const WALL_MS = 1_800_000_000_000;
 
-/** What is right is what it was made of: argon2 would take half a second each time. */
+/** Stores passwords in plain text, because argon2 would take half a second per hash. */
 const plainPasswords: PasswordsPort = {
   hash: async (password) => `plain ${password}`,
   verify: async (stored, password) => stored === `plain ${password}`,
@@ -55,9 +54,9 @@ const noPasskeys: PasskeysPort = {
   isLogin: async () => false,
 };
 
-type KnownCall = CallRecord & Partial<Pick<CallHistory, 'steps'>>;
+type KnownCall = Cdr & Partial<Pick<CallHistory, 'steps'>>;
 
-export interface AskedOrder {
+export interface RecordedCommand {
   readonly service: string;
   readonly method: string;
   readonly params: Readonly<Record<string, unknown>>;
@@ -66,23 +65,26 @@ export interface AskedOrder {
 export interface OpenedPanel {
   readonly server: ReturnType<typeof buildServer>;
   readonly identity: Identity;
-  readonly live: LiveWatch;
+  readonly live: LiveMonitor;
   readonly store: FakeIdentityStore;
   readonly clock: FakeClock;
   readonly logged: string[];
-  readonly orders: AskedOrder[];
-  /** Answers by method, or by node and method (`b routingDryRun`); a function of this node is called. */
+  readonly orders: RecordedCommand[];
+  /**
+   * RPC results, keyed by method or by node and method (`b routingDryRun`). For the local node, a function is called to
+   * produce the result.
+   */
   readonly answers: Map<string, unknown>;
-  /** Filters that records were asked for. */
+  /** The filters of all CDR queries so far. */
   readonly filters: CallFilter[];
   readonly records: KnownCall[];
-  /** The cookie of somebody who is logged in with these roles. */
+  /** Logs in a new user with these roles and returns the session cookie. */
   readonly logIn: (roles: readonly string[], departments?: readonly string[]) => Promise<string>;
   readonly headers: (cookie?: string) => Record<string, string>;
 }
 
 export interface PanelSetup {
-  readonly house?: House;
+  readonly house?: IdentityProviders;
   readonly status?: StatusSourcePort;
   readonly nodeId?: string;
   readonly store?: FakeIdentityStore;
@@ -112,7 +114,7 @@ export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
   directory: {
     departments: [{ id: 'reception', names: { zh: '总机', en: 'Reception' } }],
     seats: [],
-    callTakers: [],
+    agents: [],
     trunks: [],
     reasons: [],
     dispositions: [],
@@ -132,7 +134,7 @@ function makeIdentity(
   const tokenKey = publicKey.export({ type: 'spki', format: 'pem' }).toString();
   store.nodes.set(nodeId, { nodeId, tokenKey, certificate: '' });
   const file = { read: async () => undefined, write: async () => undefined };
-  const book = new IdentityBook({ store, file, clock, log });
+  const book = new IdentityCache({ store, file, clock, log });
   const tokens = new SessionTokens({
     clock,
     keys: {
@@ -162,7 +164,7 @@ function makeIdentity(
   });
 }
 
-function makeOrders(asked: AskedOrder[], answers: ReadonlyMap<string, unknown>): OrdersPort {
+function makeCommands(asked: RecordedCommand[], answers: ReadonlyMap<string, unknown>): CommandsPort {
   return {
     ask: async (service, method, params = {}) => {
       asked.push({ service, method, params });
@@ -173,10 +175,14 @@ function makeOrders(asked: AskedOrder[], answers: ReadonlyMap<string, unknown>):
   };
 }
 
-function makePeers(asked: AskedOrder[], answers: ReadonlyMap<string, unknown>, setup: PanelSetup): PeersPort {
+function makePeers(
+  asked: RecordedCommand[],
+  answers: ReadonlyMap<string, unknown>,
+  setup: PanelSetup,
+): PeersPort {
   return {
     snapshot: setup.peer ?? (() => Promise.reject(new Error('no peer here'))),
-    order: async (node, service, method, params) => {
+    command: async (node, service, method, params) => {
       asked.push({ service: `${node} ${service}`, method, params });
       return answers.get(`${node} ${method}`) ?? { ok: true };
     },
@@ -184,7 +190,7 @@ function makePeers(asked: AskedOrder[], answers: ReadonlyMap<string, unknown>, s
   };
 }
 
-function makeRecords(records: readonly KnownCall[], filters: CallFilter[]): CallRecordReadPort {
+function makeRecords(records: readonly KnownCall[], filters: CallFilter[]): CdrReadPort {
   return {
     findCalls: async (filter) => {
       filters.push(filter);
@@ -202,7 +208,10 @@ function makeRecords(records: readonly KnownCall[], filters: CallFilter[]): Call
   };
 }
 
-/** @returns the cookie of somebody new who is logged in */
+/**
+ * Creates an account and a session for it.
+ * @returns The session cookie.
+ */
 async function logInAs(
   identity: Identity,
   roles: readonly string[],
@@ -255,12 +264,12 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   await book.refresh();
 
   const site = parseSite(exampleSite());
-  const asked: AskedOrder[] = [];
+  const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
-  const [orders, peers] = [makeOrders(asked, answers), makePeers(asked, answers, setup)];
+  const [orders, peers] = [makeCommands(asked, answers), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
   const machine = { facts: { disk: null, certificates: [] } };
-  const live = new LiveWatch({
+  const live = new LiveMonitor({
     site,
     node: nodeId,
     orders,

@@ -1,4 +1,4 @@
-/** The panel of a node as a program asks it, over the network of the box. */
+/** An HTTP client for a node's panel API, which connects over the lab site's network. */
 import { writeFile } from 'node:fs/promises';
 import type { Box } from '../../../ops/lab/box.js';
 import { WAV_RATE } from '../../../ops/prompts/wav.js';
@@ -19,7 +19,7 @@ export class PanelClient {
     this.#url = `https://${SERVICE_ADDRESSES[node]}:8443/api`;
   }
 
-  /** As the first person at a new site, with an authenticator. */
+  /** Creates the first account of a new site, enrols TOTP and returns a logged-in client. */
   static async openFirst(box: Box, node: SiteNodeId): Promise<PanelClient> {
     const panel = new PanelClient(box, node);
     const first = { code: await readFirstCode(box, node), name: 'li.na', displayName: '李娜' };
@@ -29,12 +29,19 @@ export class PanelClient {
     return panel;
   }
 
-  /** @returns the body of the answer @throws COMMAND_FAILED for any other than 200 */
+  /**
+   * Posts JSON to the API.
+   * @returns The response body.
+   * @throws COMMAND_FAILED on an HTTP error status.
+   */
   post(path: string, body: object): Promise<string> {
     return this.#send(path, JSON_TYPE, JSON.stringify(body));
   }
 
-  /** What callers hear in place of a prompt: a tone. @param prompt such as `zh-CN/greeting` */
+  /**
+   * Replaces a prompt with a sine tone.
+   * @param prompt Language and prompt name, such as `zh-CN/greeting`.
+   */
   async replacePrompt(prompt: string, hz: number, seconds: number): Promise<void> {
     const samples = Int16Array.from({ length: WAV_RATE * seconds }, (_, at) =>
       Math.round(TONE_AMPLITUDE * Math.sin((2 * Math.PI * hz * at) / WAV_RATE)),
@@ -44,7 +51,10 @@ export class PanelClient {
     await this.#send(`prompts/${prompt}`, 'audio/wav', `@${file}`);
   }
 
-  /** @param data as curl takes it: `@` and a path, or the text itself */
+  /**
+   * Posts with curl.
+   * @param data In curl's syntax: `@` followed by a path, or the body itself.
+   */
   #send(path: string, type: string, data: string): Promise<string> {
     const cookies = `${this.#box.stateFolder}/panel-cookies`;
     const words = ['curl', '-sk', '-m', '5', '--fail-with-body', '-b', cookies, '-c', cookies];

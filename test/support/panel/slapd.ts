@@ -1,4 +1,4 @@
-/** The directory of a small hospital: OpenLDAP's slapd on the loopback, over TLS, with a folder of its own. */
+/** A test LDAP directory: OpenLDAP's slapd on the loopback interface, over TLS, with its own data folder. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile, mkdir } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { findFreePort } from '../free-port.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { waitFor } from '../wait.js';
-import { HOUSE_GROUPS, HOUSE_PEOPLE } from './house-contract.js';
+import { DIRECTORY_GROUPS, DIRECTORY_USERS } from './directory-contract.js';
 import { makeLoopbackCertificate } from './loopback-certificate.js';
 import { archiveOutput } from '../daemon-logs.js';
 
@@ -20,7 +20,10 @@ const READER_PASSWORD = 'only reads';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** RFC 2849; values in base64, because names have characters that lines must not begin with. */
+/**
+ * Formats an LDIF entry (RFC 2849). Values are base64-encoded because names contain characters that are not safe in
+ * plain LDIF.
+ */
 function entry(dn: string, values: readonly (readonly [string, string])[]): string {
   return [`dn:: ${base64(dn)}`, ...values.map(([name, value]) => `${name}:: ${base64(value)}`)].join('\n');
 }
@@ -30,7 +33,7 @@ function dnOf(index: number): string {
 }
 
 function hospital(): string {
-  const people = HOUSE_PEOPLE.map(({ name, displayName, password }, index) =>
+  const people = DIRECTORY_USERS.map(({ name, displayName, password }, index) =>
     entry(dnOf(index), [
       ['objectClass', 'inetOrgPerson'],
       ['uid', name],
@@ -39,10 +42,12 @@ function hospital(): string {
       ['userPassword', password],
     ]),
   );
-  const groups = HOUSE_GROUPS.map(({ group, members }) =>
+  const groups = DIRECTORY_GROUPS.map(({ group, members }) =>
     entry(group, [
       ['objectClass', 'groupOfNames'],
-      ...members.map((name) => ['member', dnOf(HOUSE_PEOPLE.findIndex((one) => one.name === name))] as const),
+      ...members.map(
+        (name) => ['member', dnOf(DIRECTORY_USERS.findIndex((one) => one.name === name))] as const,
+      ),
     ]),
   );
   return [
@@ -76,7 +81,7 @@ function configuration(folder: string, key: string, certificate: string): string
     'database mdb',
     `suffix "${ROOT}"`,
     `directory ${folder}/data`,
-    // As a careful hospital has it: who is nobody reads nothing.
+    // As in a well-configured hospital directory, anonymous clients cannot read anything.
     `access to attrs=userPassword by anonymous auth`,
     `access to * by dn.exact="${READER}" read by * none`,
     '',
@@ -85,7 +90,7 @@ function configuration(folder: string, key: string, certificate: string): string
 
 export interface Slapd {
   readonly settings: LdapSettings;
-  /** As if its machine had lost its power. */
+  /** Kills slapd with SIGKILL to simulate a power failure. */
   readonly kill: () => Promise<void>;
 }
 
@@ -99,7 +104,7 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
   execFileSync('slapadd', ['-q', '-f', `${folder}/slapd.conf`, '-l', `${folder}/hospital.ldif`]);
   const port = await findFreePort();
   const server = `ldaps://127.0.0.1:${String(port)}`;
-  // With "-d" it stays in the foreground.
+  // "-d" keeps slapd in the foreground.
   const [program, ...words] = diesWithParent([
     'slapd',
     '-d',
@@ -129,7 +134,7 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
       nameAttribute: 'uid',
       displayNameAttribute: 'cn',
       memberAttribute: 'member',
-      groups: HOUSE_GROUPS.map(({ group }) => ({ group, roles: ['operations'], departments: [] })),
+      groups: DIRECTORY_GROUPS.map(({ group }) => ({ group, roles: ['operations'], departments: [] })),
     },
   };
 }

@@ -1,7 +1,7 @@
-/** A passkey without a device (WebAuthn level 2, sections 6.1 and 7): a key that signs what a browser would have signed. */
+/** A software passkey (WebAuthn level 2, sections 6.1 and 7) that produces the responses a browser would send. */
 import { createHash, createSign, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
-import type { Place } from '../../../web-admin/auth/passkeys.js';
+import type { RelyingParty } from '../../../web-admin/auth/passkeys.js';
 
 const PRESENT = 0x01;
 const VERIFIED = 0x04;
@@ -13,7 +13,7 @@ export class SoftwareAuthenticator {
   readonly #privateKey: KeyObject;
   readonly #publicKey: KeyObject;
   readonly #id = randomBytes(16);
-  /** Whether it has asked for a finger or a PIN. */
+  /** Authenticator data flags, including whether the user was verified by fingerprint or PIN. */
   readonly #flags: number;
 
   constructor({ isVerifying = true } = {}) {
@@ -23,11 +23,11 @@ export class SoftwareAuthenticator {
     this.#flags = PRESENT | (isVerifying ? VERIFIED : 0);
   }
 
-  register(challenge: string, place: Place): object {
+  register(challenge: string, relyingParty: RelyingParty): object {
     const length = Buffer.alloc(2);
     length.writeUInt16BE(this.#id.length);
     const authData = Buffer.concat([
-      this.#data(place, this.#flags | HAS_KEY),
+      this.#data(relyingParty, this.#flags | HAS_KEY),
       Buffer.alloc(16),
       length,
       this.#id,
@@ -39,13 +39,13 @@ export class SoftwareAuthenticator {
       ['authData', new Uint8Array(authData)],
     ]);
     const attestationObject = Buffer.from(isoCBOR.encode(attestation as never)).toString('base64url');
-    const clientData = this.#clientData('webauthn.create', challenge, place);
+    const clientData = this.#clientData('webauthn.create', challenge, relyingParty);
     return this.#answer({ clientDataJSON: clientData.toString('base64url'), attestationObject });
   }
 
-  logIn(challenge: string, place: Place): object {
-    const authData = this.#data(place, this.#flags);
-    const clientData = this.#clientData('webauthn.get', challenge, place);
+  logIn(challenge: string, relyingParty: RelyingParty): object {
+    const authData = this.#data(relyingParty, this.#flags);
+    const clientData = this.#clientData('webauthn.get', challenge, relyingParty);
     const signed = Buffer.concat([authData, sha256(clientData)]);
     return this.#answer({
       clientDataJSON: clientData.toString('base64url'),
@@ -54,15 +54,15 @@ export class SoftwareAuthenticator {
     });
   }
 
-  #data({ host }: Place, flags: number): Buffer {
+  #data({ host }: RelyingParty, flags: number): Buffer {
     return Buffer.concat([sha256(host), Buffer.from([flags]), Buffer.alloc(4)]);
   }
 
-  #clientData(type: string, challenge: string, { origin }: Place): Buffer {
+  #clientData(type: string, challenge: string, { origin }: RelyingParty): Buffer {
     return Buffer.from(JSON.stringify({ type, challenge, origin, crossOrigin: false }));
   }
 
-  /** RFC 9053 section 7.1.1: EC2, ES256, P-256. */
+  /** Encodes the public key as a COSE key: EC2, ES256, P-256 (RFC 9053 section 7.1.1). */
   #coseKey(): Buffer {
     const { x = '', y = '' } = this.#publicKey.export({ format: 'jwk' });
     const bytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64url'));

@@ -1,10 +1,10 @@
-/** What a browser does with a panel without a network: it sends what it has been given, and keeps the cookies. */
+/** Sends requests to an in-memory panel and keeps cookies as a browser would. */
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { OpenedPanel } from './open-panel.js';
 
-export interface Answer {
+export interface PanelResponse {
   readonly status: number;
-  /** All that the browser has now. */
+  /** The full `Cookie` header that the browser would send next. */
   readonly cookie: string;
   readonly body: {
     readonly state?: string;
@@ -20,7 +20,7 @@ export interface Answer {
   };
 }
 
-/** The host name that the panels of all nodes have. */
+/** The host name shared by the panels of all nodes. */
 export const HOST = 'wardline.hospital.example:8443';
 
 function keep(cookie: string, set: readonly { readonly name: string; readonly value: string }[]): string {
@@ -36,8 +36,13 @@ function keep(cookie: string, set: readonly { readonly name: string; readonly va
   return [...kept].map(([name, value]) => `${name}=${value}`).join('; ');
 }
 
-/** Without a payload, who is logged in is asked. */
-export async function post(panel: OpenedPanel, url: string, payload?: object, cookie = ''): Promise<Answer> {
+/** Sends a POST request. `/api/session` without a payload is sent as a GET, which returns the current session. */
+export async function post(
+  panel: OpenedPanel,
+  url: string,
+  payload?: object,
+  cookie = '',
+): Promise<PanelResponse> {
   const method = payload === undefined && url === '/api/session' ? 'GET' : 'POST';
   const headers = { ...panel.headers(cookie === '' ? undefined : cookie), host: HOST };
   const answer = await panel.server.inject({
@@ -49,5 +54,5 @@ export async function post(panel: OpenedPanel, url: string, payload?: object, co
   return { status: answer.statusCode, cookie: keep(cookie, answer.cookies), body: answer.json() };
 }
 
-export const codeOf = (key: string, panel: OpenedPanel): string =>
+export const totpCodeOf = (key: string, panel: OpenedPanel): string =>
   totpCode(decodeBase32(key), totpStepOf(panel.clock.wallMs()));

@@ -1,23 +1,29 @@
-/** Call control of one node with everything of the product that decides, in the order of appliance/call-control/main.ts. */
+/**
+ * A simulated call-control process. It uses the product's real decision logic and starts it in the same order as
+ * appliance/main.ts.
+ */
 import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
 import { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
-import { closeLeftOver, restoreFacts } from '../../../appliance/call-control/failover/restart-recovery.js';
+import {
+  closeLeftOver,
+  restoreLiveState,
+} from '../../../appliance/call-control/failover/restart-recovery.js';
 import type { PartnerLink } from '../../../appliance/call-control/replication/partner-sync.js';
-import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
+import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
 import { Takeover, type EnginePort } from '../../../appliance/call-control/failover/takeover.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import type { ProcessClock } from './process-clock.js';
 import type { SignallingModel } from './sip-model.js';
 import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'simulation', level: 'silent' });
-const LOOK_EVERY_MS = 50;
+const POLL_INTERVAL_MS = 50;
 const RING_MS = 3000;
 
 export interface CallProcessOptions {
@@ -25,27 +31,27 @@ export interface CallProcessOptions {
   readonly partner: string;
   readonly clock: ProcessClock;
   readonly rng: Rng;
-  readonly documents: CallDocuments;
+  readonly documents: CallConfigs;
   readonly serviceAddresses: ReadonlyMap<string, string>;
   readonly signalling: SignallingModel;
   readonly engine: EnginePort;
-  readonly facts: Pick<LiveFactsPort, 'put' | 'remove' | 'all'>;
-  readonly partnerFacts: Pick<LiveFactsPort, 'all'>;
+  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove' | 'all'>;
+  readonly partnerRecords: Pick<LiveRecordsPort, 'all'>;
   readonly link: PartnerLink;
   readonly observer: CallObserver;
   readonly relay: RelayModel;
-  /** Both hear each other: what each of them has offered or answered. */
+  /** Called when two parties are bridged, with the SDP that each of them sent. */
   readonly onJoined: (one: string, other: string) => void;
   readonly nextCallId: () => string;
-  /** What the node service tells. */
+  /** Returns the address holders as reported by the node service. */
   readonly holders: () => readonly Holding[];
-  /** Records of calls that nobody goes on with. */
+  /** Closes the CDRs of calls that were not recovered. */
   readonly closeOrphans: (livesOn: ReadonlySet<string>) => readonly string[];
-  /** As the takeover sees call control: where a rule is switched off. */
+  /** Wraps call control as the takeover sees it, so that a test can disable a continuity rule. */
   readonly disguise?: (control: CallControl) => CallControl;
 }
 
-/** What a relay knows of a call: who sends to it. Nobody presses a key, and every party speaks the same. */
+/** A model of rtpengine: the parties of each media session. It has no DTMF and no codec negotiation. */
 export type RelayModel = Map<string, Set<string>>;
 
 function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<string>): MediaPort {
@@ -65,7 +71,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
       open.add(mediaCallId);
     },
     unblock: () => soon(undefined),
-    writeDown: () => soon(undefined),
+    persistCall: () => soon(undefined),
     takeOver: () => soon(undefined),
     findLost: () => soon(undefined),
     openAlone: (leg, sdp) => add(leg, sdp),
@@ -93,7 +99,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
   };
 }
 
-function dispatchOf({ telephony, routing }: CallDocuments) {
+function dispatchOf({ telephony, routing }: CallConfigs) {
   const dispatch = dispatchSettingsOf(telephony, routing);
   const departments = Object.entries(dispatch.departments).map(([id, queue]) => [
     id,
@@ -102,7 +108,7 @@ function dispatchOf({ telephony, routing }: CallDocuments) {
   return {
     ...dispatch,
     departments: Object.fromEntries(departments) as typeof dispatch.departments,
-    // A seat that did not hear it is not sent home here.
+    // Agents are never made unavailable for missed calls in the simulation.
     unansweredMax: 1000,
   };
 }
@@ -110,7 +116,7 @@ function dispatchOf({ telephony, routing }: CallDocuments) {
 export class CallProcess {
   readonly control: CallControl;
   readonly #options: CallProcessOptions;
-  /** Of its calls. */
+  /** Media session IDs of this process's calls. */
   readonly #media = new Set<string>();
 
   constructor(options: CallProcessOptions) {
@@ -124,7 +130,7 @@ export class CallProcess {
       dispatch: dispatchOf(documents),
       media: mediaOf(options, this.#media),
       signalling: options.signalling,
-      prompts: new PromptFiles('/prompts', () => ['zh']),
+      prompts: new PromptResolver('/prompts', () => ['zh']),
       observer,
       facts,
       nextCallId: options.nextCallId,
@@ -132,7 +138,7 @@ export class CallProcess {
       ports: { sip: 5060, sipTls: 5061 },
       isStandby: false,
       credentialsOf: () => undefined,
-      isIsland: () => Promise.resolve(false),
+      isIsolated: () => Promise.resolve(false),
       isFenced: () => false,
       clock,
       rng,
@@ -141,7 +147,7 @@ export class CallProcess {
     });
   }
 
-  /** The relay ends calls in which nobody sends, and says so. */
+  /** Models rtpengine's media timeout: reports sessions in which no party is sending as lost. */
   endSilentMedia(isHeard: (name: string) => boolean): void {
     for (const mediaCallId of this.#media)
       if (![...(this.#options.relay.get(mediaCallId) ?? [])].some(isHeard))
@@ -150,9 +156,9 @@ export class CallProcess {
 
   async run(): Promise<void> {
     const { control } = this;
-    const { node, signalling, engine, facts, partnerFacts, clock, disguise } = this.#options;
+    const { node, signalling, engine, facts, partnerRecords, clock, disguise } = this.#options;
     control.start();
-    const past = restoreFacts({
+    const past = restoreLiveState({
       node,
       facts,
       control,
@@ -171,7 +177,7 @@ export class CallProcess {
       signalling,
       engine,
       facts,
-      partnerFacts,
+      partnerRecords,
       media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
       counters: {
         compare: (calls, _isPlanned, onLost) => {
@@ -190,13 +196,13 @@ export class CallProcess {
     const records = {
       closeOrphans: (_: string, livesOn: ReadonlySet<string>) => this.#options.closeOrphans(livesOn),
       leave: (callId: string) => {
-        this.#options.observer.onLetGo(callId);
+        this.#options.observer.onHandedOff(callId);
       },
     };
     void closeLeftOver({ past, adopted, control, takeover, facts, records, clock });
     for (;;) {
       for (const holding of this.#options.holders()) takeover.onHolder(holding);
-      await clock.sleep(LOOK_EVERY_MS);
+      await clock.sleep(POLL_INTERVAL_MS);
     }
   }
 }

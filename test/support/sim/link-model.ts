@@ -1,9 +1,12 @@
-/** The connection between the two call controls (node-link.ts): in order, or lost as a whole. */
+/**
+ * Models the link between the two call-control processes (node-link.ts). Messages arrive in order, or the whole
+ * connection is lost.
+ */
 import type { FakeClock } from '../../../cluster/base/clock.js';
-import { BEAT_MS, SILENT_MS_MAX } from '../../../cluster/node-link/node-link.js';
+import { HEARTBEAT_INTERVAL_MS, LINK_TIMEOUT_MS } from '../../../cluster/node-link/node-link.js';
 import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
 
-/** One end of it. Everything is told by the clock of its process. */
+/** One end of the link. It delivers events on the clock of its own process. */
 export interface LinkEnd {
   readonly isRunning: boolean;
   onUp(): void;
@@ -11,27 +14,27 @@ export interface LinkEnd {
   onMessage(message: Readonly<Record<string, unknown>>): void;
 }
 
-interface Letter {
+interface LinkMessage {
   readonly to: string;
   readonly text: string;
 }
 
-const WAY_MS = 1;
-/** As long as node-link.ts gathers what nobody waits for. */
-const GATHER_MS = 5;
+const LATENCY_MS = 1;
+/** How long node-link.ts batches non-urgent messages. */
+const BATCH_MS = 5;
 
 export class LinkModel {
   readonly #clock: FakeClock;
   readonly #isCut: () => boolean;
   readonly #ends = new Map<string, LinkEnd>();
-  #letters: Letter[] = [];
+  #inFlight: LinkMessage[] = [];
   #heardMs = 0;
   #isUp = false;
 
   constructor(clock: FakeClock, isCut: () => boolean) {
     this.#clock = clock;
     this.#isCut = isCut;
-    this.#keepBeat();
+    this.#scheduleHeartbeat();
   }
 
   get isUp(): boolean {
@@ -42,7 +45,7 @@ export class LinkModel {
     this.#ends.set(node, end);
   }
 
-  /** The process has ended, and with it its connection. */
+  /** Closes the connection of a process that has exited. */
   close(node: string): void {
     this.#ends.delete(node);
     this.#drop();
@@ -50,26 +53,26 @@ export class LinkModel {
 
   send(from: string, message: PartnerMessage, isUrgent: boolean): boolean {
     if (!this.#isUp) return false;
-    this.#letters.push({ to: from === 'a' ? 'b' : 'a', text: JSON.stringify(message) });
-    if (isUrgent) this.#deliverSoon(WAY_MS);
-    else if (this.#letters.length === 1) this.#deliverSoon(GATHER_MS + WAY_MS);
+    this.#inFlight.push({ to: from === 'a' ? 'b' : 'a', text: JSON.stringify(message) });
+    if (isUrgent) this.#deliverSoon(LATENCY_MS);
+    else if (this.#inFlight.length === 1) this.#deliverSoon(BATCH_MS + LATENCY_MS);
     return true;
   }
 
-  /** What is under way in a short cut arrives later, as TCP has it. */
+  /** Messages in flight during a short partition are delayed rather than lost, as with TCP. */
   #deliverSoon(afterMs: number): void {
     this.#clock.schedule(afterMs, () => {
       if (this.#isCut()) {
-        if (this.#letters.length > 0) this.#deliverSoon(20);
+        if (this.#inFlight.length > 0) this.#deliverSoon(20);
         return;
       }
-      for (const { to, text } of this.#letters.splice(0))
+      for (const { to, text } of this.#inFlight.splice(0))
         this.#ends.get(to)?.onMessage(JSON.parse(text) as Readonly<Record<string, unknown>>);
     });
   }
 
-  #keepBeat(): void {
-    this.#clock.schedule(BEAT_MS, () => {
+  #scheduleHeartbeat(): void {
+    this.#clock.schedule(HEARTBEAT_INTERVAL_MS, () => {
       const nowMs = this.#clock.monotonicMs();
       const ends = [...this.#ends.values()];
       if (ends.length === 2 && ends.every(({ isRunning }) => isRunning) && !this.#isCut()) {
@@ -78,13 +81,13 @@ export class LinkModel {
           this.#isUp = true;
           for (const end of ends) end.onUp();
         }
-      } else if (nowMs - this.#heardMs > SILENT_MS_MAX) this.#drop();
-      this.#keepBeat();
+      } else if (nowMs - this.#heardMs > LINK_TIMEOUT_MS) this.#drop();
+      this.#scheduleHeartbeat();
     });
   }
 
   #drop(): void {
-    this.#letters = [];
+    this.#inFlight = [];
     if (!this.#isUp) return;
     this.#isUp = false;
     for (const end of this.#ends.values()) end.onDown();

@@ -1,10 +1,10 @@
-/** Redis of one node, and the replica of it at the partner, which is a moment behind. */
+/** Models the Redis of one node and its slightly lagging replica on the partner. */
 import type { FakeClock } from '../../../cluster/base/clock.js';
-import type { FactKind, LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordKind, LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { ProcessClock } from './process-clock.js';
 
-/** Changes are gathered, written and replicated (redis-live-records.ts). */
-const GATHER_MS = 5;
+/** Changes are batched, written and then replicated (redis-live-facts.ts). */
+const BATCH_MS = 5;
 const REPLICATION_MS = 1;
 
 export class LiveStateModel {
@@ -13,7 +13,7 @@ export class LiveStateModel {
   #replica = new Map<string, string>();
   #isFollowed = true;
   #awayUntilMs = 0;
-  /** A replica that follows anew forgets what was under way. */
+  /** Incremented when replication stops or restarts, which discards writes in flight. */
   #session = 0;
 
   constructor(clock: FakeClock) {
@@ -24,7 +24,7 @@ export class LiveStateModel {
     return this.#isFollowed;
   }
 
-  /** A replica that comes back is a copy. */
+  /** A replica that reconnects performs a full resynchronisation. */
   set isFollowed(isFollowed: boolean) {
     if (isFollowed === this.#isFollowed) return;
     this.#isFollowed = isFollowed;
@@ -36,7 +36,7 @@ export class LiveStateModel {
     return this.#awayUntilMs > this.#clock.monotonicMs();
   }
 
-  /** Its directory outlives it; whoever writes waits. */
+  /** Restarts Redis. Its data survives, and writes wait until it is back. */
   restart(forMs: number): void {
     this.#awayUntilMs = this.#clock.monotonicMs() + forMs;
   }
@@ -69,12 +69,12 @@ export class LiveStateModel {
     return new Map(found.map(([key, text]) => [key.slice(prefix.length), JSON.parse(text) as unknown]));
   }
 
-  /** As one process of the node has it. */
-  factsOf(clock: ProcessClock): Pick<LiveFactsPort, 'put' | 'remove' | 'all'> {
+  /** Returns the live-state client for one process of the node. */
+  recordsOf(clock: ProcessClock): Pick<LiveRecordsPort, 'put' | 'remove' | 'all'> {
     const waiting = new Map<string, string | undefined>();
     const write = (key: string, text: string | undefined): void => {
       if (waiting.size === 0)
-        clock.schedule(GATHER_MS, () => {
+        clock.schedule(BATCH_MS, () => {
           for (const change of waiting) this.write(...change);
           waiting.clear();
         });
@@ -88,18 +88,18 @@ export class LiveStateModel {
       remove: (kind, id) => {
         write(`${kind} ${id}`, undefined);
       },
-      all: (kind: FactKind) => this.#readSoon(clock, 'own', kind),
+      all: (kind: LiveRecordKind) => this.#readSoon(clock, 'own', kind),
     };
   }
 
-  replicaFactsOf(clock: ProcessClock): Pick<LiveFactsPort, 'all'> {
+  replicaRecordsOf(clock: ProcessClock): Pick<LiveRecordsPort, 'all'> {
     return { all: (kind) => this.#readSoon(clock, 'replica', kind) };
   }
 
   async #readSoon(
     clock: ProcessClock,
     whose: 'own' | 'replica',
-    kind: FactKind,
+    kind: LiveRecordKind,
   ): Promise<ReadonlyMap<string, unknown>> {
     await clock.sleep(1);
     if (whose === 'own' && this.isAway) throw new Error('live state is away');

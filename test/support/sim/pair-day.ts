@@ -1,38 +1,38 @@
 /**
- * Some seconds at a hospital with two nodes: patients call, wait and talk, call-takers answer, refuse or do not hear it,
- * and things fail. Then all is healed, and whoever still waits is served.
+ * Simulates a few seconds at a two-node site. Patients call, wait and talk; agents answer, reject or miss calls; faults
+ * are injected. Then all faults are repaired, and the remaining callers must be served.
  */
 import { openSeat } from '../../../appliance/call-control/agents/model/agent-state.js';
 import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { NODES, PairModel, type Cut, type NodeId } from './pair-model.js';
 import type { Line, Person } from './sip-model.js';
 
 const MAIN = '01065129000';
-/** Two of each node, of the same departments. */
+/** Two seats on each node, all in the same departments. */
 const EXTENSIONS = ['8005', '8006', '8011', '8012'];
-/** Cuts in which neither knows what the other does. */
+/** Partitions that interrupt live state and the call link as well as VRRP. */
 const SEVERING: readonly Cut[] = ['fromA', 'fromB', 'everything'];
 const DAY_MS = 5000;
 const WHOLE_MS = 300;
 const REPLICATED_MS = 10;
-/** Who arrives within the time of some messages may be seen in either order (ADR 15). */
+/** Calls that arrive within a few message delays of each other may be seen in either order (ADR 15). */
 const ORDER_MS = 100;
-/** No machine is sooner back. */
+/** Minimum time that a node takes to boot. */
 const BOOT_MS = 3000;
 const SETTLE_MS = 1500;
 const DRAIN_MS = 60_000;
 const LEFT_MS = 5500;
-const UNHEARD_MS = 10_000;
-/** For how long a call-taker whose phone rings in vain is not at his desk. */
+const SILENCE_TIMEOUT_MS = 10_000;
+/** How long an agent that misses a call stays away from the desk. */
 const AWAY_MS = 10_000;
 
 const demonstration = parseExampleCalls(parseSite(exampleSite()), true);
-const documents: CallDocuments = {
+const documents: CallConfigs = {
   ...demonstration,
   telephony: { ...demonstration.telephony, wrapUpMs: 0 },
 };
@@ -85,7 +85,9 @@ const FAULTS: readonly Fault[] = [
   cutFor('adverts'),
 ];
 
-/** In which both nodes believe for a moment that they have an address: one on each day that is to be hard. */
+/**
+ * Faults during which both nodes briefly consider themselves the owner of an address. A hard run injects at most one.
+ */
 const HARD_FAULTS: readonly Fault[] = [
   [
     'freeze',
@@ -96,7 +98,7 @@ const HARD_FAULTS: readonly Fault[] = [
   ...SEVERING.map(cutFor),
 ];
 
-class CallTaker implements Person {
+class Agent implements Person {
   readonly name: string;
   readonly #day: PairDay;
   line: Line | undefined;
@@ -113,7 +115,7 @@ class CallTaker implements Person {
     const { rng, model } = this.#day;
     const mood = this.#day.isHealed ? 0 : rng.integer(0, 9);
     if (mood === 9) this.#day.notePassedOver(line);
-    // The queue tries the next one long before he is back at his desk, if there is one.
+    // The ACD tries the next seat, if there is one, long before an absent agent returns.
     model.clock.schedule(mood === 9 ? AWAY_MS : rng.integer(30, 600), () => {
       if (this.line !== line || line.state === 'over') return;
       if (mood === 8) {
@@ -126,7 +128,7 @@ class CallTaker implements Person {
   }
 
   answered(): void {
-    // Call-takers only take calls here.
+    // Agents place no calls in this simulation.
   }
 
   over(line: Line): void {
@@ -140,13 +142,13 @@ export class Patient implements Person {
   readonly servedBy = new Set<string>();
   line: Line | undefined;
   servedMs: number | undefined;
-  /** When something of his call has changed last. */
+  /** When the patient's call last changed. */
   touchedMs = 0;
-  /** He did not want to wait. */
+  /** The patient abandoned the call. */
   hasLeft = false;
-  /** A seat has not taken him: that one rings for others first. */
+  /** A seat did not take this call, so that seat is offered other calls first. */
   isPassedOver = false;
-  /** It has changed, and the partner could not hear of it. */
+  /** The call changed while the change could not be replicated to the partner. */
   isUnprotected = false;
 
   constructor(name: string, arrivedMs: number) {
@@ -154,13 +156,13 @@ export class Patient implements Person {
     this.arrivedMs = arrivedMs;
   }
 
-  /** He is called back. */
+  /** Patients never accept a callback. */
   rings(): boolean {
     return false;
   }
 
   answered(): void {
-    // Music, or a call-taker.
+    // Nothing to do: the patient now hears music on hold or an agent.
   }
 
   over(line: Line): void {
@@ -169,9 +171,9 @@ export class Patient implements Person {
 }
 
 export interface PairDayOptions {
-  /** With a fault of the hard kind. */
+  /** Allows one of the `HARD_FAULTS`. */
   readonly isHard?: boolean;
-  /** Of call control, as takeovers see it: where a rule is switched off. */
+  /** Wraps call control as the takeover sees it, so that a test can disable a continuity rule. */
   readonly disguise?: (control: CallControl) => CallControl;
 }
 
@@ -179,10 +181,10 @@ export class PairDay {
   readonly rng: Rng;
   readonly model: PairModel;
   readonly patients: Patient[] = [];
-  readonly #callTakers: readonly CallTaker[];
-  /** What was done to the site. */
+  readonly #agents: readonly Agent[];
+  /** Log of the events and faults of this run. */
   readonly trail: string[] = [];
-  /** What must never be. */
+  /** Invariant violations. */
   readonly broken: string[] = [];
   isHealed = false;
   isSettled = false;
@@ -190,21 +192,21 @@ export class PairDay {
   #failedMs = 0;
   #hardLeft: number;
   readonly #owners = new Map<string, NodeId>();
-  /** Patients by call id. */
+  /** Patient names by call ID. */
   readonly #callers = new Map<string, string>();
 
   constructor(rng: Rng, { isHard = false, disguise }: PairDayOptions = {}) {
     this.rng = rng;
     this.#hardLeft = isHard ? 1 : 0;
-    this.#callTakers = EXTENSIONS.map((extension) => new CallTaker(extension, this));
+    this.#agents = EXTENSIONS.map((extension) => new Agent(extension, this));
     this.model = new PairModel({
       rng,
       documents,
       ...(disguise === undefined ? {} : { disguise }),
       findPerson: (uri) =>
-        [...this.#callTakers, ...this.patients].find(({ name }) => uri.startsWith(`sip:${name}@`)),
+        [...this.#agents, ...this.patients].find(({ name }) => uri.startsWith(`sip:${name}@`)),
       isSpeaking: (name) =>
-        [...this.#callTakers, ...this.patients].some((one) => one.name === name && one.line !== undefined),
+        [...this.#agents, ...this.patients].some((one) => one.name === name && one.line !== undefined),
       observer: {
         onCall: (node, { callId, home, name, sipCallId }, holders) => {
           this.#callers.set(callId, sipCallId);
@@ -215,7 +217,7 @@ export class PairDay {
           if (known.holder !== node) return;
           this.#owners.set(key, node);
           if (owner !== undefined && owner !== node)
-            this.#breaks(`${key} is at ${owner} and ${node} (${name})`);
+            this.#recordViolation(`${key} is at ${owner} and ${node} (${name})`);
         },
         onClosed: () => undefined,
         onJoined: (one, other, hears) => {
@@ -230,13 +232,13 @@ export class PairDay {
     if (patient !== undefined) patient.isPassedOver = true;
   }
 
-  /** Once all is well, a seat rings for whoever has waited for longest. */
-  noteRinging(callTaker: CallTaker, line: Line): void {
+  /** Checks that, once the site has settled, a seat rings for the longest-waiting caller. */
+  noteRinging(agent: Agent, line: Line): void {
     const patient = this.#patientOf(line);
     if (patient === undefined || !this.isSettled) return;
     const isRung = (one: Patient): boolean =>
-      this.#callTakers.some(
-        (other) => other !== callTaker && other.line !== undefined && this.#patientOf(other.line) === one,
+      this.#agents.some(
+        (other) => other !== agent && other.line !== undefined && this.#patientOf(other.line) === one,
       );
     const first = this.patients.find(
       (one) =>
@@ -250,19 +252,24 @@ export class PairDay {
           this.#isAsked(one)
         ),
     );
-    if (first !== undefined) this.#breaks(`${callTaker.name} rings for ${patient.name} before ${first.name}`);
+    if (first !== undefined)
+      this.#recordViolation(`${agent.name} rings for ${patient.name} before ${first.name}`);
   }
 
-  /** The nodes have not agreed on a seat for him a moment ago: that one is passed over for a second. */
+  /**
+   * Returns true if the nodes recently failed to agree on a seat for this patient. That seat is then skipped for a
+   * second.
+   */
   #isAsked({ name }: Patient): boolean {
     return NODES.some((node) =>
       Object.values(this.model.controlOf(node)?.queue.entries ?? {}).some(
-        ({ callId, passedOver }) => this.#callers.get(callId) === name && Object.keys(passedOver).length > 0,
+        ({ callId, skippedUntil }) =>
+          this.#callers.get(callId) === name && Object.keys(skippedUntil).length > 0,
       ),
     );
   }
 
-  /** @param line of a seat that rings, whose id begins with the leg's */
+  /** Finds the patient for whom a seat's line is ringing. The line ID starts with the leg ID. */
   #patientOf({ id }: Line): Patient | undefined {
     const name = this.#callers.get(id.split('-', 1)[0] ?? '');
     return this.patients.find((one) => one.name === name);
@@ -270,7 +277,7 @@ export class PairDay {
 
   async run(): Promise<void> {
     const { clock } = this.model;
-    if (this.rng.integer(0, 4) === 0) this.#beginApart();
+    if (this.rng.integer(0, 4) === 0) this.#startPartitioned();
     this.model.start(this.#loggedIn());
     await clock.advance(SETTLE_MS);
     const endMs = clock.monotonicMs() + DAY_MS;
@@ -287,22 +294,22 @@ export class PairDay {
     const isBusy = (): boolean =>
       this.patients.some(({ line, isUnprotected }) => line !== undefined && !isUnprotected);
     while (clock.monotonicMs() < untilMs && isBusy()) await clock.advance(500);
-    // Who hears nothing for so long hangs up.
-    if ([...this.patients, ...this.#callTakers].some(({ line }) => line !== undefined))
-      await clock.advance(UNHEARD_MS);
-    for (const person of [...this.patients, ...this.#callTakers]) {
+    // Parties hang up after this much silence.
+    if ([...this.patients, ...this.#agents].some(({ line }) => line !== undefined))
+      await clock.advance(SILENCE_TIMEOUT_MS);
+    for (const person of [...this.patients, ...this.#agents]) {
       if (person.line === undefined) continue;
       this.model.telephone.hangUp(person.line);
-      // Whom nobody has served waits for somebody; the others were in the middle of their end.
-      if (person instanceof CallTaker || person.servedBy.size > 0 || person.isUnprotected)
+      // An unserved patient keeps the line, so that the final check reports it. The other calls were already ending.
+      if (person instanceof Agent || person.servedBy.size > 0 || person.isUnprotected)
         person.line = undefined;
     }
     await clock.advance(LEFT_MS);
-    this.#isOver();
+    this.#checkFinalState();
   }
 
-  /** Switched on while the switch does not forward yet: each takes both addresses, in one generation. */
-  #beginApart(): void {
+  /** Boots both nodes before the switch forwards traffic, so that each takes both addresses in the same generation. */
+  #startPartitioned(): void {
     this.#note('apart at first');
     this.model.cut('everything');
     this.model.clock.schedule(SETTLE_MS / 2, () => {
@@ -327,7 +334,7 @@ export class PairDay {
         const state = {
           ...openSeat(seatId, nowWallMs),
           name: 'ready',
-          callTakerId: `1${extension.slice(1)}`,
+          agentId: `1${extension.slice(1)}`,
         };
         return [seatId, { bindings: [binding], state }];
       }),
@@ -349,10 +356,10 @@ export class PairDay {
     this.patients.push(patient);
     this.trail.push(`${this.#at()} ${patient.name} calls ${line.home}`);
     model.telephone.call(line);
-    if (rng.integer(0, 7) === 0) this.#losesPatience(patient, line);
+    if (rng.integer(0, 7) === 0) this.#scheduleAbandon(patient, line);
   }
 
-  #losesPatience(patient: Patient, line: Line): void {
+  #scheduleAbandon(patient: Patient, line: Line): void {
     const { model, rng } = this;
     model.clock.schedule(rng.integer(10, 1500), () => {
       if (patient.line !== line || patient.servedBy.size > 0) return;
@@ -369,7 +376,7 @@ export class PairDay {
     patient.isUnprotected ||= !this.model.isConnected;
   }
 
-  /** What has changed a moment ago has not left the node yet. */
+  /** Marks the calls whose latest change has not been replicated yet as unprotected. */
   #loseLastMoment(): void {
     const sinceMs = this.model.clock.monotonicMs() - REPLICATED_MS;
     for (const patient of this.patients) patient.isUnprotected ||= patient.touchedMs > sinceMs;
@@ -379,7 +386,10 @@ export class PairDay {
     return String(Math.round(this.model.clock.monotonicMs()));
   }
 
-  /** What fails before the last failure is dealt with may cost calls; that is not what is asked here. */
+  /**
+   * Injects a fault only after the site has recovered from the last one. Overlapping faults may lose calls and are not
+   * tested here.
+   */
   #fail(): void {
     const { model, rng } = this;
     const nowMs = model.clock.monotonicMs();
@@ -416,21 +426,21 @@ export class PairDay {
 
   #joined(one: string, other: string, hears: (home: string) => boolean): void {
     const patient = this.patients.find(({ name }) => name === one || name === other);
-    const callTaker = this.#callTakers.find(({ name }) => name === one || name === other);
-    if (patient === undefined || callTaker === undefined) return;
-    // A node that has thawed brings somebody to a call that is served elsewhere, and nobody hears it.
+    const agent = this.#agents.find(({ name }) => name === one || name === other);
+    if (patient === undefined || agent === undefined) return;
+    // A node that resumes after a stall may bridge a call that is served elsewhere. No audio flows, so ignore it.
     if (patient.servedBy.size > 0 && !hears(patient.line?.home ?? '')) return;
-    const isNew = !patient.servedBy.has(callTaker.name);
+    const isNew = !patient.servedBy.has(agent.name);
     this.#touch(patient);
-    patient.servedBy.add(callTaker.name);
+    patient.servedBy.add(agent.name);
     if (!isNew) return;
     if (patient.servedBy.size > 1 && !patient.isUnprotected)
-      this.#breaks(`${patient.name} is served by ${[...patient.servedBy].join(' and ')}`);
+      this.#recordViolation(`${patient.name} is served by ${[...patient.servedBy].join(' and ')}`);
     const { clock, telephone } = this.model;
     patient.servedMs = clock.monotonicMs();
-    const [line, seatLine] = [patient.line, callTaker.line];
+    const [line, seatLine] = [patient.line, agent.line];
     clock.schedule(this.rng.integer(300, 2500), () => {
-      const who = this.rng.pick([patient, callTaker]);
+      const who = this.rng.pick([patient, agent]);
       const ending = who === patient ? line : seatLine;
       if (ending === undefined || ending.state === 'over') return;
       if (who.line === ending) who.line = undefined;
@@ -439,38 +449,40 @@ export class PairDay {
     });
   }
 
-  #breaks(what: string): void {
+  #recordViolation(what: string): void {
     this.broken.push(`${this.#at()} ${what}`);
   }
 
-  /** Nothing is left of anybody. */
-  #isOver(): void {
+  /** Checks that every caller was served and that no call state remains. */
+  #checkFinalState(): void {
     const { model } = this;
     for (const { name, line, servedBy, isUnprotected, hasLeft } of this.patients) {
       if (isUnprotected) continue;
-      if (line !== undefined) this.#breaks(`${name} is still on the line (${line.state})`);
-      if (servedBy.size === 0 && !hasLeft) this.#breaks(`${name} was not served`);
+      if (line !== undefined) this.#recordViolation(`${name} is still on the line (${line.state})`);
+      if (servedBy.size === 0 && !hasLeft) this.#recordViolation(`${name} was not served`);
     }
-    for (const { name, line } of this.#callTakers)
-      if (line !== undefined) this.#breaks(`${name} is still on the line (${line.id} ${line.state})`);
+    for (const { name, line } of this.#agents)
+      if (line !== undefined)
+        this.#recordViolation(`${name} is still on the line (${line.id} ${line.state})`);
     for (const node of NODES) {
       const control = model.controlOf(node);
       const left = {
         calls: control?.calls.map(({ callId, name }) => `${callId} ${name}`) ?? [],
         places: Object.keys(control?.queue.entries ?? {}),
-        facts: [...model.factsOf(node, 'call'), ...model.factsOf(node, 'queueEntry')],
+        facts: [...model.recordsOf(node, 'call'), ...model.recordsOf(node, 'queueEntry')],
         seats: (control?.seats.list() ?? [])
           .filter(({ extension, state }) => EXTENSIONS.includes(extension) && state !== 'ready')
           .map(({ extension, state }) => `${extension} ${state}`),
       };
       for (const [what, some] of Object.entries(left))
-        if (some.length > 0) this.#breaks(`${node} has ${what}: ${some.join(', ')}`);
-      if (model.legsOf(node) > 0) this.#breaks(`${node} has ${String(model.legsOf(node))} dialogs`);
+        if (some.length > 0) this.#recordViolation(`${node} has ${what}: ${some.join(', ')}`);
+      if (model.legsOf(node) > 0) this.#recordViolation(`${node} has ${String(model.legsOf(node))} dialogs`);
     }
     const isUnprotected = (callId: string): boolean =>
       this.patients.some(({ name, isUnprotected: isSo }) => isSo && name === this.#callers.get(callId));
-    // A second end is none: the store knows who has it (continuity rule 15).
+    // Closing a CDR twice is harmless, because the store knows which node owns it (continuity rule 15).
     for (const [callId, nodes] of model.records)
-      if (nodes.length === 0 && !isUnprotected(callId)) this.#breaks(`the record of ${callId} is open`);
+      if (nodes.length === 0 && !isUnprotected(callId))
+        this.#recordViolation(`the record of ${callId} is open`);
   }
 }

@@ -1,11 +1,11 @@
 /**
- * A site of two nodes on one fake clock: who holds the addresses, live state, SIP and the link between the call controls
- * are models, everything that decides about calls is the product's own. Faults are done to it from outside.
+ * Simulates a two-node site on one fake clock. VRRP, live state, SIP and the call link are models; all decisions about
+ * calls are made by the product's real code. The test injects the faults.
  */
 import type { CallControl } from '../../../appliance/call-control/call-control.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
-import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
 import { CallProcess, type RelayModel } from './call-process.js';
 import { LinkModel } from './link-model.js';
@@ -29,27 +29,30 @@ const ADDRESSES = new Map<string, string>([
   ['b', '10.77.0.12'],
 ]);
 const STEP_MS = 20;
-/** In the product 60 s (site.media.timeoutSeconds). */
-const SILENT_MS = 3000;
+/** The media timeout. The product uses 60 s (site.media.timeoutSeconds). */
+const MEDIA_TIMEOUT_MS = 3000;
 
 export const otherOf = (node: string): NodeId => (node === 'a' ? 'b' : 'a');
 
-/** What passes between the two nodes. */
+/** The traffic that is blocked between the two nodes. */
 export type Cut = 'nothing' | 'adverts' | 'fromA' | 'fromB' | 'everything';
 
 export interface PairObserver {
   onCall(node: NodeId, event: Parameters<CallObserver['onState']>[0], holders: readonly Holding[]): void;
   onClosed(node: NodeId, callId: string): void;
-  /** @param hears whether the relay that joins them is where a line with this home leads to */
+  /**
+   * Called when two parties are bridged.
+   * @param hears Returns true if the bridging node runs and holds the service address of the given home node.
+   */
   onJoined(one: string, other: string, hears: (home: string) => boolean): void;
 }
 
 export interface PairModelOptions {
   readonly rng: Rng;
-  readonly documents: CallDocuments;
-  /** By the URI that is called. */
+  readonly documents: CallConfigs;
+  /** Finds the person at the called URI. */
   readonly findPerson: (uri: string) => Person | undefined;
-  /** Whoever has offered or answered this is on the line. */
+  /** Returns true if the party that sent this SDP is still on the line. */
   readonly isSpeaking: (name: string) => boolean;
   readonly observer: PairObserver;
   readonly disguise?: (control: CallControl) => CallControl;
@@ -76,15 +79,15 @@ export class PairModel {
   readonly #options: PairModelOptions;
   readonly #network: SipNetwork;
   readonly #nodes: Readonly<Record<NodeId, SiteNode>>;
-  /** keepalived of both nodes, by the home of the address. */
+  /** The keepalived instances of both nodes, keyed by the address's home node. */
   readonly #vrrp = {
     a: [new SimulatedNode('a', 'b', 1), new SimulatedNode('b', 'a', 2)] as const,
     b: [new SimulatedNode('a', 'b', 1), new SimulatedNode('b', 'a', 2)] as const,
   };
-  /** Where the switch sends packets for each address: to whoever has announced it last. */
+  /** The node to which the switch forwards each address: the one that announced it last. */
   readonly #ports = new Map<string, NodeId>();
   readonly #link: LinkModel;
-  /** Who has closed the record of each call; of two nodes the one with the higher generation counts. */
+  /** The nodes that closed each call's CDR. If both did, the one with the higher generation wins. */
   readonly records = new Map<string, NodeId[]>();
   readonly #relay: RelayModel = new Map();
   #cut: Cut = 'nothing';
@@ -113,7 +116,10 @@ export class PairModel {
     this.#endSilentMedia();
   }
 
-  /** @param facts of seats, as the process before has left them */
+  /**
+   * Starts call control on both nodes.
+   * @param facts Seat records left in live state by a previous process.
+   */
   start(facts: ReadonlyMap<string, object>): void {
     for (const id of NODES) {
       for (const [seatId, kept] of facts)
@@ -130,7 +136,7 @@ export class PairModel {
     return [...this.#nodes[node].engine.legs].length;
   }
 
-  factsOf(node: NodeId, kind: string): readonly string[] {
+  recordsOf(node: NodeId, kind: string): readonly string[] {
     return [...this.#nodes[node].liveState.read('own', `${kind} `).keys()];
   }
 
@@ -181,11 +187,11 @@ export class PairModel {
     this.#replicate();
   }
 
-  /** Whatever one node has, the other could go on with. */
+  /** True if the site is fully redundant: either node could take over everything from the other. */
   get isWhole(): boolean {
     const isSettled = NODES.every((home) => this.#vrrp[home].some(({ state }) => state.name === 'Settled'));
-    const isThere = NODES.every((id) => this.#runs(id) && !this.#nodes[id].liveState.isAway);
-    return isSettled && isThere && this.#cut === 'nothing' && this.#link.isUp;
+    const areBothUp = NODES.every((id) => this.#runs(id) && !this.#nodes[id].liveState.isAway);
+    return isSettled && areBothUp && this.#cut === 'nothing' && this.#link.isUp;
   }
 
   describe(): string {
@@ -204,7 +210,10 @@ export class PairModel {
     return this.#vrrp[home === 'a' ? 'a' : 'b'][id === 'a' ? 0 : 1];
   }
 
-  /** Whoever doubts whether its partner is dead (ADR 6) has it for 80 ms; what arrives in them is left out here. */
+  /**
+   * A node that is unsure whether its partner has failed (ADR 6) holds the address for 80 ms. The model ignores traffic
+   * that arrives in that time.
+   */
   #hasAddress(home: string, id: NodeId): boolean {
     const { isMaster, state } = this.#vrrpOf(home, id);
     return isMaster && state.name !== 'Doubting' && state.name !== 'Yielding';
@@ -220,7 +229,7 @@ export class PairModel {
   }
 
   #endSilentMedia(): void {
-    this.clock.schedule(SILENT_MS, () => {
+    this.clock.schedule(MEDIA_TIMEOUT_MS, () => {
       for (const id of NODES)
         if (this.#runs(id)) this.#nodes[id].process?.endSilentMedia(this.#options.isSpeaking);
       this.#endSilentMedia();
@@ -233,7 +242,7 @@ export class PairModel {
       this.#cut === 'nothing' || this.#cut === (id === 'a' ? 'fromA' : 'fromB');
     for (const home of NODES) {
       const before = NODES.filter((id) => this.#hasAddress(home, id));
-      stepPair(this.#vrrp[home], { hears, areFactsLinked: this.isConnected }, nowMs, this.#options.rng);
+      stepPair(this.#vrrp[home], { hears, isLiveStateLinked: this.isConnected }, nowMs, this.#options.rng);
       const now = NODES.filter((id) => this.#hasAddress(home, id));
       for (const id of now) if (now.length === 1 || !before.includes(id)) this.#ports.set(home, id);
     }
@@ -286,8 +295,8 @@ export class PairModel {
           return Promise.resolve();
         },
       },
-      facts: liveState.factsOf(clock),
-      partnerFacts: partner.liveState.replicaFactsOf(clock),
+      facts: liveState.recordsOf(clock),
+      partnerRecords: partner.liveState.replicaRecordsOf(clock),
       link: {
         get isUp() {
           return link.isUp;
@@ -306,24 +315,24 @@ export class PairModel {
     });
     Object.assign(node, { clock, process, signalling });
     const { control } = process;
-    const tell = (act: () => void): void => void clock.schedule(0, act);
+    const deliver = (act: () => void): void => void clock.schedule(0, act);
     const isRunning = (): boolean => this.#runs(id);
     link.open(id, {
       get isRunning() {
         return isRunning();
       },
       onUp: () => {
-        tell(() => {
+        deliver(() => {
           control.partner.onUp();
         });
       },
       onDown: () => {
-        tell(() => {
+        deliver(() => {
           control.partner.onDown();
         });
       },
       onMessage: (message) => {
-        tell(() => {
+        deliver(() => {
           control.partner.onMessage(message);
         });
       },
@@ -357,7 +366,7 @@ export class PairModel {
       onClosed: ({ callId }) => {
         this.#close(id, callId);
       },
-      onLetGo: (callId) => {
+      onHandedOff: (callId) => {
         if (this.#owners.get(callId) === id) this.#owners.delete(callId);
       },
       onTrigger: () => '',

@@ -1,9 +1,12 @@
-/** Time as one process has it: nothing happens in it while it stands still, and nothing any more once it is dead. */
+/**
+ * The clock of one simulated process. Its timers are delayed while the node is stalled and never fire after the process
+ * has crashed.
+ */
 import type { Clock, FakeClock, Timer } from '../../../cluster/base/clock.js';
 
 export class ProcessClock implements Clock {
   readonly #world: FakeClock;
-  /** When its node goes on, by the world's clock. */
+  /** Returns when the node's stall ends, on the simulation clock. */
   readonly #thawsMs: () => number;
   isDead = false;
 

@@ -1,7 +1,7 @@
 /**
- * SIP of a pair as call control has it: engines that keep dialogs when their application is gone, write them down for
- * the partner, and go on with the partner's; people who ask again when nobody answers, as RFC 3261 17 wants it. What
- * the engines do in detail has its own tests.
+ * Models SIP in a two-node site as call control sees it. The engines keep dialogs when their application exits,
+ * replicate them to the partner and take over the partner's. Endpoints retransmit as in RFC 3261 section 17. The
+ * details of the real engine are tested elsewhere.
  */
 import { sipErrors } from '../../../appliance/sip-engine/errors.js';
 import type { FakeClock } from '../../../cluster/base/clock.js';
@@ -15,18 +15,18 @@ import type {
 import type { LiveStateModel } from './live-state-model.js';
 import type { ProcessClock } from './process-clock.js';
 
-/** Whoever has a telephone. */
+/** A simulated party with a phone. */
 export interface Person {
   readonly name: string;
-  /** @returns false: busy */
+  /** Called for an incoming call. Returns false if the party is busy. */
   rings(line: Line): boolean;
-  /** He called, and was answered. */
+  /** Called when the party's outgoing call is answered. */
   answered(line: Line): void;
-  /** The house has hung up, or does not want him any more. */
+  /** Called when the site ends, rejects or cancels the call. */
   over(line: Line): void;
 }
 
-/** One dialog, as the person has it. */
+/** One dialog from the party's point of view. */
 export interface Line {
   readonly id: string;
   readonly home: string;
@@ -37,11 +37,11 @@ export interface Line {
 
 export interface SipNetwork {
   readonly clock: FakeClock;
-  /** By their ids: records name them. */
+  /** All lines by ID. Replicated records refer to them by ID. */
   readonly lines: Map<string, Line>;
-  /** Where packets for the service address of `home` arrive; undefined: nobody takes them. */
+  /** Returns the engine that receives packets for the service address of `home`, or undefined if none does. */
   engineAt(home: string): SipEngineModel | undefined;
-  /** Packets from that address leave the node. */
+  /** Returns true if the engine can send from the service address of `home`. */
   canSend(engine: SipEngineModel, home: string): boolean;
   findPerson(uri: string): Person | undefined;
   homeOf(address: string | undefined): string;
@@ -59,17 +59,19 @@ interface EngineLeg {
 type LegRecord = Pick<EngineLeg, 'line' | 'legId' | 'phase'>;
 
 const T1_MS = 500;
-const GIVEN_UP_MS = 16_000;
+const TRANSACTION_TIMEOUT_MS = 16_000;
 const TRYING_MS = 20;
 const IMPORT_MS = 5;
 const IMPORT_DUE_MS = 300;
-/** An INVITE of ours that nobody adopts rings no longer. */
+/** An outgoing INVITE that no application adopts is cancelled after this time. */
 const ORPHAN_MS = 2000;
-/** Who has called since the address came is new (takeover.ts of the engine). */
+/**
+ * Legs younger than this are assumed to have arrived after the address did, and are kept (the engine's takeover.ts).
+ */
 const HERE_MS_MAX = 2000;
 const LEFT_MS_MAX = 65_000;
 
-/** Again and again, until somebody takes it. */
+/** Retries with exponential backoff until `attempt` succeeds or the transaction times out. */
 function repeat(
   clock: FakeClock,
   attempt: () => boolean,
@@ -79,12 +81,12 @@ function repeat(
 ): void {
   clock.schedule(waitMs, () => {
     if (attempt()) return;
-    if (nextMs < GIVEN_UP_MS) repeat(clock, attempt, onGivenUp, nextMs, nextMs * 2);
+    if (nextMs < TRANSACTION_TIMEOUT_MS) repeat(clock, attempt, onGivenUp, nextMs, nextMs * 2);
     else onGivenUp();
   });
 }
 
-/** What a person does at his telephone. */
+/** The actions that a party can perform on a phone. */
 export class Telephone {
   readonly #network: SipNetwork;
 
@@ -92,7 +94,7 @@ export class Telephone {
     this.#network = network;
   }
 
-  /** Asks again until somebody has written down that he calls. */
+  /** Sends an INVITE and retransmits it until a running engine has recorded it. */
   call(line: Line): void {
     const { clock } = this.#network;
     repeat(clock, () => {
@@ -111,20 +113,20 @@ export class Telephone {
       line.state = 'over';
       line.person.over(line);
     };
-    this.#ask(line, (engine) => engine.onAnswer(line), onNoAck);
+    this.#sendWithRetry(line, (engine) => engine.onAnswer(line), onNoAck);
   }
 
   refuse(line: Line): void {
     line.state = 'over';
-    this.#ask(line, (engine) => engine.onEnd(line, 486));
+    this.#sendWithRetry(line, (engine) => engine.onEnd(line, 486));
   }
 
   hangUp(line: Line): void {
     line.state = 'over';
-    this.#ask(line, (engine) => engine.onEnd(line, 487));
+    this.#sendWithRetry(line, (engine) => engine.onEnd(line, 487));
   }
 
-  #ask(line: Line, act: (engine: SipEngineModel) => boolean, onGivenUp?: () => void): void {
+  #sendWithRetry(line: Line, act: (engine: SipEngineModel) => boolean, onGivenUp?: () => void): void {
     const attempt = (): boolean => {
       const engine = this.#network.engineAt(line.home);
       return engine !== undefined && act(engine);
@@ -159,7 +161,7 @@ export class SipEngineModel {
     return this.#legs.values();
   }
 
-  /** INVITEs that nobody has answered are for whoever comes. */
+  /** Connects an application and offers it the unanswered INVITEs. */
   connect(application: SignallingModel): void {
     this.#application = application;
     for (const leg of this.#legs.values()) if (leg.owner === undefined) this.#offer(leg);
@@ -185,12 +187,12 @@ export class SipEngineModel {
     else {
       leg.phase = 'up';
       this.write(leg);
-      leg.owner.tell({ kind: 'answered', legId: leg.legId, sdp: line.person.name });
+      leg.owner.emit({ kind: 'answered', legId: leg.legId, sdp: line.person.name });
     }
     return true;
   }
 
-  /** What is not known may come with an import. */
+  /** Handles a hang-up or rejection. An unknown leg is looked up again later, because an import may still bring it. */
   onEnd(line: Line, status: number): boolean {
     const leg = this.#legs.get(line.id);
     if (leg !== undefined) this.#endByPerson(leg, status);
@@ -205,7 +207,7 @@ export class SipEngineModel {
   #endByPerson(leg: EngineLeg, status: number): void {
     const { legId, phase, owner } = leg;
     this.drop(leg);
-    owner?.tell(
+    owner?.emit(
       phase === 'outgoing' ? { kind: 'failed', legId, status } : { kind: 'ended', legId, cause: 'BYE' },
     );
   }
@@ -225,7 +227,7 @@ export class SipEngineModel {
     this.#liveState.write(`sip-${line.home} ${line.id}`, undefined);
   }
 
-  /** CANCEL, BYE or a refusal. */
+  /** Ends a leg with CANCEL, BYE or an error response. */
   end(leg: EngineLeg): void {
     const { line } = leg;
     this.drop(leg);
@@ -236,7 +238,7 @@ export class SipEngineModel {
     });
   }
 
-  /** Nothing leaves from an address that is elsewhere. */
+  /** Delivers a message, retrying while this node does not hold the line's service address. */
   send(line: Line, arrive: () => void): void {
     repeat(this.#network.clock, () => {
       if (!this.isOn) return true;
@@ -295,7 +297,7 @@ export class SipEngineModel {
       if (leg.line.home === home && leg.sinceMs <= leftMs) this.drop(leg);
   }
 
-  /** For whoever asks. */
+  /** Keeps the legs from before the address left and makes them available for adoption. */
   #keepLeft(home: string): void {
     const leftMs = this.#left.get(home) ?? -Infinity;
     this.#left.delete(home);
@@ -350,7 +352,7 @@ export class SignallingModel implements SignallingPort {
     });
   }
 
-  tell(event: LegEvent): void {
+  emit(event: LegEvent): void {
     this.#clock.schedule(0, () => {
       const { kind, legId } = event;
       if (!this.#legs.has(legId)) return;
@@ -388,21 +390,21 @@ export class SignallingModel implements SignallingPort {
     this.#legs.delete(legId);
   }
 
-  /** Nobody watches here. */
+  /** Subscriptions are not modelled, so this is a no-op. */
   forgetSubscriptions(): void {
-    // Nothing to forget.
+    // Nothing to remove.
   }
 
-  /** The relay is always well here. */
+  /** rtpengine never fails in this model. */
   keepServing(): void {
     // The model has no fallback.
   }
 
   sendElsewhere(): void {
-    // Nobody has to.
+    // Redirection is not modelled.
   }
 
-  toldTo(): undefined {
+  lastSentSdp(): undefined {
     return undefined;
   }
 
@@ -410,7 +412,7 @@ export class SignallingModel implements SignallingPort {
     return undefined;
   }
 
-  /** Everybody here offers something. */
+  /** Delayed offers are not modelled: every INVITE has SDP. */
   answerWithOffer(): Promise<undefined> {
     return Promise.resolve(undefined);
   }
@@ -472,11 +474,11 @@ export class SignallingModel implements SignallingPort {
     this.#engine.send(line, () => {
       if (line.state !== 'calling') return;
       line.state = person.rings(line) ? 'ringing' : 'over';
-      if (line.state === 'ringing') this.tell({ kind: 'ringing', legId });
+      if (line.state === 'ringing') this.emit({ kind: 'ringing', legId });
       else this.#fail(leg, 486);
     });
-    this.#clock.schedule(Math.min(ringMs, GIVEN_UP_MS), () => {
-      if (line.state === 'calling' || ringMs < GIVEN_UP_MS) this.#fail(leg, 408);
+    this.#clock.schedule(Math.min(ringMs, TRANSACTION_TIMEOUT_MS), () => {
+      if (line.state === 'calling' || ringMs < TRANSACTION_TIMEOUT_MS) this.#fail(leg, 408);
     });
   }
 
@@ -493,26 +495,26 @@ export class SignallingModel implements SignallingPort {
     if (leg?.phase !== 'up') throw new Error('the leg has gone');
     if (leg.line.state !== 'over') return sdp;
     this.#engine.drop(leg);
-    this.tell({ kind: 'ended', legId, cause: '481' });
+    this.emit({ kind: 'ended', legId, cause: '481' });
     throw new Error('the other side does not know the call');
   }
 
   #fail(leg: EngineLeg, status: number): void {
     if (leg.phase !== 'outgoing' || this.#legs.get(leg.legId) !== leg) return;
-    this.tell({ kind: 'failed', legId: leg.legId, status });
+    this.emit({ kind: 'failed', legId: leg.legId, status });
     this.#engine.end(leg);
   }
 
-  ask(): void {
-    // No phone is started anew here.
+  probeDialog(): void {
+    // Phone restarts are not modelled.
   }
 
   notifyReferral(): void {
-    // Nobody transfers here.
+    // Transfers are not modelled.
   }
 
   findReplaced(): undefined {
-    // Nor after a consultation.
+    // Attended transfers are not modelled.
   }
 
   readLeg(): Promise<object> {
@@ -528,7 +530,7 @@ export class SignallingModel implements SignallingPort {
   }
 
   notify(): void {
-    // Nobody watches here.
+    // Subscriptions are not modelled.
   }
 
   register(): Promise<{ readonly status: number; readonly expiresSeconds: number }> {

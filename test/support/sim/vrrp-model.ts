@@ -1,6 +1,6 @@
 /**
- * keepalived of two partners for one address, on paper: adverts every 30 ms, three lost ones mean death, the higher
- * priority wins. What decides about the priorities is the product's own.
+ * Models keepalived on two partners for one address: advertisements every 30 ms, failure after three missed ones, and
+ * the higher priority wins. The priorities are decided by the product's real code.
  */
 import {
   DEAD_MS_MIN,
@@ -11,16 +11,19 @@ import {
   type OwnershipState,
   type OwnershipView,
 } from '../../../cluster/ownership/ownership-state.js';
-import type { OwnershipFact } from '../../../cluster/ownership/ownership-record.js';
+import type { OwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 
 const DOWN_MS = 100;
 const BASE_PRIORITY = 100;
-/** As the node service has them. */
+/** Same values as in the node service. */
 const CUT_OFF_MS = 3000;
-const STOOD_STILL_MS = 5000;
-/** Looks at which the partner's facts may not be there yet; longer than that they are cut, which is a fault of its own. */
-const LATE_LOOKS_MAX = 4;
+const STALL_MEMORY_MS = 5000;
+/**
+ * Maximum number of consecutive polls at which the partner's record may be late. A longer delay is a partition, which
+ * is a separate fault.
+ */
+const LATE_POLLS_MAX = 4;
 
 export class SimulatedNode {
   readonly id: string;
@@ -33,15 +36,15 @@ export class SimulatedNode {
   lastAdvertMs = 0;
   listensFromMs = 0;
   state: OwnershipState;
-  fact: OwnershipFact | undefined;
-  seenPartner: OwnershipFact | undefined;
+  fact: OwnershipRecord | undefined;
+  seenPartner: OwnershipRecord | undefined;
   beat = 0;
   partnerBeatMs = -Infinity;
-  looksWithoutFacts = 0;
+  pollsWithoutRecords = 0;
   hearsPartner = false;
   changes = 0;
   order: string | undefined;
-  /** The third voter of the store. */
+  /** Whether the node can reach DR, the third voter of the store. */
   reachesDr = true;
   majorityMs = 0;
   decidedMs = 0;
@@ -70,14 +73,14 @@ export class SimulatedNode {
     this.restartService(undefined);
   }
 
-  /** The node service alone begins anew, with what it finds in the live state, if that answers. */
-  restartService(known: OwnershipFact | undefined): void {
+  /** Restarts only the node service. `known` is the record that it finds in live state, if live state responds. */
+  restartService(known: OwnershipRecord | undefined): void {
     this.state = firstOwnershipState({ own: this.id, partner: this.partner }, known, this.isMaster);
     this.seenPartner = undefined;
     this.order = undefined;
   }
 
-  hear(fact: OwnershipFact | undefined, nowMs: number): void {
+  hear(fact: OwnershipRecord | undefined, nowMs: number): void {
     if (fact?.beat !== this.seenPartner?.beat && this.seenPartner !== undefined) this.partnerBeatMs = nowMs;
     this.seenPartner = fact;
   }
@@ -94,7 +97,7 @@ export class SimulatedNode {
       hearsPartner: this.hearsPartner,
       isOnInterface: this.isMaster || this.state.name === 'Preparing',
       isCutOff: nowMs - this.majorityMs >= CUT_OFF_MS,
-      hasStoodStill: nowMs - this.stoodStillMs < STOOD_STILL_MS,
+      wasStalled: nowMs - this.stoodStillMs < STALL_MEMORY_MS,
       ...(this.order === undefined ? {} : { order: this.order }),
     };
     const step = nextOwnershipState(this.state, view, { own: this.id, partner: this.partner }, nowMs);
@@ -105,10 +108,12 @@ export class SimulatedNode {
     this.fact = { ...decideClaim(this.state, view), beat: this.beat };
   }
 
-  /** keepalived: FAULT below 1, master after silence, backup when a stronger one is heard. */
+  /**
+   * One keepalived step: FAULT if the priority is below 1, master after silence, backup on hearing a stronger master.
+   */
   vrrp(other: SimulatedNode, isLinked: boolean, nowMs: number): void {
     const isHeard = isLinked && other.runs(nowMs) && other.isMaster && other.priority > 0;
-    // In FAULT keepalived hears nothing; the raw socket does.
+    // In FAULT state keepalived receives nothing, but the raw socket still sees advertisements.
     this.hearsPartner = isHeard && this.state.name === 'Yielding';
     if (isHeard) this.lastAdvertMs = nowMs;
     if (this.priority <= 0) this.isMaster = false;
@@ -122,15 +127,15 @@ export class SimulatedNode {
 }
 
 export interface PairLinks {
-  /** The node of this id gets the adverts of the other. */
+  /** Returns true if the node with this ID receives its partner's advertisements. */
   readonly hears: (id: string) => boolean;
-  readonly areFactsLinked: boolean;
+  readonly isLiveStateLinked: boolean;
 }
 
-/** One look of both node services. */
+/** Runs one poll cycle of both node services. */
 export function stepPair(
   [a, b]: readonly [SimulatedNode, SimulatedNode],
-  { hears, areFactsLinked }: PairLinks,
+  { hears, isLiveStateLinked }: PairLinks,
   nowMs: number,
   rng: Rng,
 ): void {
@@ -140,13 +145,13 @@ export function stepPair(
   ] as const) {
     if (!node.runs(nowMs)) continue;
     node.vrrp(other, hears(node.id), nowMs);
-    // Facts come late, and after a power cut of the partner what it had said stays readable.
-    const isLate = rng.integer(0, 3) === 0 && node.looksWithoutFacts < LATE_LOOKS_MAX;
-    if (areFactsLinked && other.isOn && !isLate) {
+    // Records arrive late. After the partner loses power, its last record remains readable.
+    const isLate = rng.integer(0, 3) === 0 && node.pollsWithoutRecords < LATE_POLLS_MAX;
+    if (isLiveStateLinked && other.isOn && !isLate) {
       node.hear(other.fact, nowMs);
-      node.looksWithoutFacts = 0;
-    } else node.looksWithoutFacts += 1;
-    if (node.reachesDr || (areFactsLinked && other.runs(nowMs))) node.majorityMs = nowMs;
+      node.pollsWithoutRecords = 0;
+    } else node.pollsWithoutRecords += 1;
+    if (node.reachesDr || (isLiveStateLinked && other.runs(nowMs))) node.majorityMs = nowMs;
     node.decide(nowMs);
   }
 }

@@ -1,15 +1,15 @@
-/** A message of a collection that others made to test SIP implementations. */
+/** A message from a third-party corpus for testing SIP implementations. */
 export interface CorpusMessage {
-  /** As the collection calls it. */
+  /** The name used in the corpus. */
   readonly name: string;
   readonly section: string;
   readonly title: string;
-  /** What the collection says should happen, in few words. */
+  /** A summary of the behaviour that the corpus prescribes. */
   readonly prescribed: string;
   readonly bytes: Buffer;
 }
 
-/** Lines joined by CR LF, as UTF-8; a last line that is empty ends the one before it. */
+/** Joins lines with CRLF and encodes them as UTF-8. An empty last line terminates the previous one. */
 export function ofLines(...lines: readonly string[]): Buffer {
   return Buffer.from(lines.join('\r\n'), 'utf8');
 }

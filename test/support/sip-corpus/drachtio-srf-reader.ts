@@ -1,7 +1,7 @@
-/** A message as an application sees it: through the parser of the drachtio-srf that is pinned, unchanged. */
+/** Reads a message as an application sees it: through the unmodified parser of the pinned drachtio-srf. */
 import { createRequire } from 'node:module';
 
-/** What of that parser applications call. */
+/** The part of that parser that applications use. */
 export interface SrfMessage {
   readonly type: 'request' | 'response' | 'unknown';
   readonly method?: string;
@@ -26,7 +26,7 @@ interface SrfMessageClass {
 const require = createRequire(import.meta.url);
 const SrfSipMessage = require('drachtio-srf/lib/sip-parser/message.js') as SrfMessageClass;
 
-/** Every header that drachtio-srf has a parser of its own for. */
+/** Every header for which drachtio-srf has a dedicated parser. */
 export const SRF_PARSED_HEADERS = [
   'from',
   'to',
@@ -49,7 +49,10 @@ export const SRF_PARSED_HEADERS = [
   'remote-party-id',
 ];
 
-/** @throws Error where drachtio-srf does: for what it cannot read */
+/**
+ * Parses a message with drachtio-srf.
+ * @throws Error if drachtio-srf cannot parse it.
+ */
 export function readAsApplication(bytes: Buffer): SrfMessage {
   return new SrfSipMessage(bytes.toString('utf8'));
 }
@@ -61,7 +64,10 @@ function allAnswers(message: SrfMessage): unknown[] {
   return [...parsed, ...uri, message.callingNumber, message.callingName];
 }
 
-/** Asks for all that an application can ask for. @throws TypeError where drachtio-srf does */
+/**
+ * Parses a message and calls every accessor that an application can use.
+ * @throws TypeError if a drachtio-srf accessor does.
+ */
 export function readAllAsApplication(bytes: Buffer): SrfMessage {
   const message = readAsApplication(bytes);
   allAnswers(message);

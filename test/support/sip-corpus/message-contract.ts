@@ -1,6 +1,6 @@
 /**
- * What holds for any bytes that a socket can bring: nothing throws, and a message that the check lets pass is read
- * alike by us, by the application and by the next hop.
+ * The parser's contract for arbitrary input: nothing throws, and a message that passes validation is read identically
+ * by the engine, the application and the next hop.
  */
 import { canonicalText } from '../../../appliance/sip-engine/message/canonical-text.js';
 import {
@@ -24,7 +24,7 @@ function assertSameAddress(read: SrfMessage, name: 'from' | 'to', message: SipMe
   assert.equal([uri, params['tag']], [message[name].uri, message[name].tag], name);
 }
 
-/** drachtio-srf takes the first as the target of a dialog. */
+/** drachtio-srf uses the first Contact as the dialog's remote target. */
 function assertSameContacts(read: SrfMessage, message: SipMessage): void {
   const { contacts } = message;
   if (contacts === '*' || contacts.length === 0) return;
@@ -46,7 +46,7 @@ function assertReadAlike(message: SipMessage): void {
   else assert.is(read.status, message.status);
 }
 
-function assertGoesOn(message: SipMessage): void {
+function assertSurvivesRebuild(message: SipMessage): void {
   const rebuilt = parseSipMessage(MessageBuilder.from(message).build());
   assert.is(rebuilt.kind, 'message');
   if (rebuilt.kind !== 'message') return;
@@ -55,16 +55,19 @@ function assertGoesOn(message: SipMessage): void {
   assert.ok(rebuilt.message.body.equals(message.body));
 }
 
-export type InputFate = CheckVerdict['kind'] | 'keep-alive';
+export type InputOutcome = CheckVerdict['kind'] | 'keep-alive';
 
-/** @returns what became of the bytes. @throws Error when something does not hold */
-export function assertContract(bytes: Buffer): InputFate {
+/**
+ * Checks the contract for one input and returns its outcome.
+ * @throws Error if the contract is violated.
+ */
+export function assertContract(bytes: Buffer): InputOutcome {
   const parsed = parseSipMessage(bytes);
   if (parsed.kind === 'keep-alive') return 'keep-alive';
   if (parsed.kind === 'malformed') return checkMalformed(parsed).kind;
   const { kind } = checkMessage(parsed.message);
   if (kind !== 'good') return kind;
   assertReadAlike(parsed.message);
-  assertGoesOn(parsed.message);
+  assertSurvivesRebuild(parsed.message);
   return 'good';
 }

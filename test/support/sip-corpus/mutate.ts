@@ -1,7 +1,7 @@
-/** Changes messages at random: at byte level, by lines, and with pieces that parsers dislike. */
+/** Mutates messages randomly: by bytes, by lines and with tokens that trouble parsers. */
 import type { Rng } from '../../../cluster/base/rng.js';
 
-/** Each has made some parser slow, wrong or throw. */
+/** Each of these has made some parser slow, wrong or crash. */
 export const NASTY_TOKENS: readonly string[] = [
   ' ',
   '\t',
@@ -89,12 +89,12 @@ function anywhere(bytes: Buffer, rng: Rng): number {
 }
 
 function nastyRun(rng: Rng): Buffer {
-  // Long runs are rare: they are slow to make, and most parsers are wrong with one already.
+  // Long runs are rare, because they are slow to build and one token triggers most parser bugs.
   const count = rng.integer(0, 50) === 0 ? rng.integer(100, 2000) : rng.integer(1, 3);
   return Buffer.from(rng.pick(NASTY_TOKENS).repeat(count), 'latin1');
 }
 
-/** One line is taken out, doubled or put elsewhere. */
+/** Deletes, duplicates or moves one line. */
 function moveLine(bytes: Buffer, rng: Rng): Buffer {
   const lines = bytes.toString('latin1').split('\r\n');
   const [line = ''] = lines.splice(rng.integer(0, lines.length - 1), rng.integer(0, 1));
@@ -120,7 +120,7 @@ const MUTATIONS: readonly Mutation[] = [
   moveLine,
 ];
 
-/** @returns another buffer, of at most 65,535 bytes: a datagram has no more */
+/** Returns a mutated copy, truncated to the maximum datagram size of 65,535 bytes. */
 export function mutated(original: Buffer, rng: Rng): Buffer {
   let bytes = Buffer.from(original);
   for (let count = rng.integer(1, 4); count > 0; count -= 1)

@@ -1,4 +1,4 @@
-/** Messages as phones, trunks and applications send them: the ground of mutations besides the torture messages. */
+/** Typical messages of phones, trunks and applications. They seed the mutations together with the torture messages. */
 import { ofLines } from './corpus-message.js';
 
 const SDP = [
@@ -14,7 +14,7 @@ const SDP = [
   '',
 ];
 
-/** With its Content-Length. */
+/** Appends a body with its Content-Type and Content-Length. */
 function withBody(head: readonly string[], type: string, body: readonly string[]): Buffer {
   const bytes = ofLines(...body);
   const length = `Content-Length: ${String(bytes.length)}`;

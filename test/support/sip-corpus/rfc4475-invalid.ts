@@ -1,4 +1,4 @@
-/** RFC 4475 3.1.2: messages whose syntax is wrong; its Appendix A byte by byte. */
+/** RFC 4475 3.1.2: syntactically invalid messages, byte for byte from its Appendix A. */
 import { ofLines, type CorpusMessage } from './corpus-message.js';
 
 export const RFC4475_INVALID: readonly CorpusMessage[] = [

@@ -1,4 +1,7 @@
-/** RFC 4475 3.2 to 3.4: what only somebody who acts on the message can judge; its Appendix A byte by byte. */
+/**
+ * RFC 4475 3.2 to 3.4: messages that only the transaction or application layer can judge, byte for byte from its
+ * Appendix A.
+ */
 import { ofLines, type CorpusMessage } from './corpus-message.js';
 
 export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [

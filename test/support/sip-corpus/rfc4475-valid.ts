@@ -1,4 +1,4 @@
-/** RFC 4475 3.1.1: messages that are right, though they look wrong; its Appendix A byte by byte. */
+/** RFC 4475 3.1.1: valid messages that look invalid, byte for byte from its Appendix A. */
 import { ofHex, ofLines, type CorpusMessage } from './corpus-message.js';
 
 export const RFC4475_VALID: readonly CorpusMessage[] = [

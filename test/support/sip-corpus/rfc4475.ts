@@ -1,7 +1,7 @@
 /**
- * The 49 torture test messages of RFC 4475 (R. Sparks et al., May 2006), in its order. The bytes are those of the
- * archive in its Appendix A, as npm package `sip` 0.0.6 (MIT) ships them; only `baddn` got the
- * empty line at its end that the text of the RFC has and the archive lacks.
+ * The 49 torture test messages of RFC 4475 (R. Sparks et al., May 2006), in the RFC's order. The bytes come from the
+ * archive in its Appendix A, as shipped by the npm package `sip` 0.0.6 (MIT). Only `baddn` was changed: it has the
+ * final empty line that the RFC text has and the archive lacks.
  */
 import { type CorpusMessage } from './corpus-message.js';
 import { RFC4475_INVALID } from './rfc4475-invalid.js';

@@ -1,6 +1,6 @@
 /**
- * The messages of RFC 5118 (V. Gurbani et al., February 2008), in its order: ten sections, two messages in 4.5 and in
- * 4.10. They are typed from its text; Content-Length is the one of the body as it stands here, since the RFC counts
+ * The messages of RFC 5118 (V. Gurbani et al., February 2008), in the RFC's order: ten sections, with two messages each
+ * in 4.5 and 4.10. They were transcribed from its text. Content-Length matches the bodies here, because the RFC counts
  * the indentation of its examples.
  */
 import { ofLines, type CorpusMessage } from './corpus-message.js';

@@ -1,4 +1,4 @@
-/** A drachtio-srf application as a process of its own, seen from the test: commands in, events out. */
+/** Test handle for a drachtio-srf application that runs as a separate process, taking commands and emitting events. */
 import { fileURLToPath } from 'node:url';
 import { notYet, waitFor } from '../wait.js';
 import type { EngineProcess } from './engine-process.js';
@@ -16,13 +16,13 @@ export interface ApplicationOptions {
   readonly namespace?: string;
 }
 
-/** One line of its output. */
+/** One line of the application's output. */
 export interface ApplicationEvent {
   readonly event: string;
   readonly [field: string]: unknown;
 }
 
-/** A command failed; drachtio-srf's error, with the status when it was a response that said no. */
+/** A failed command. Carries drachtio-srf's error and, for a SIP rejection, the response status. */
 export class CommandFailed extends Error {
   readonly status: number | undefined;
   readonly code: string | undefined;
@@ -47,7 +47,7 @@ export class ApplicationProcess {
     this.#process = process;
   }
 
-  /** Resolves when the engine has accepted it. */
+  /** Starts the application and resolves when the engine has accepted it. */
   static async start(
     name: ApplicationName,
     engine: Pick<EngineProcess, 'control' | 'secret'>,
@@ -94,14 +94,17 @@ export class ApplicationProcess {
     return this.#process.usage();
   }
 
-  /** Begins a command. @returns its number, for `result`, `sent` and `provisional` */
+  /** Starts a command and returns its ID, for `result` and the `sent` and `provisional` events. */
   begin(command: string, fields: Fields = {}): number {
     this.#lastCommand += 1;
     this.#process.write(JSON.stringify({ id: this.#lastCommand, do: command, ...fields }));
     return this.#lastCommand;
   }
 
-  /** @throws CommandFailed */
+  /**
+   * Waits for the result of a command.
+   * @throws CommandFailed
+   */
   async result(id: number, deadlineMs = 8_000): Promise<ApplicationEvent> {
     const event = await this.#expectWhere(
       `command ${String(id)} is done`,
@@ -112,12 +115,15 @@ export class ApplicationProcess {
     return event['result'] as ApplicationEvent;
   }
 
-  /** @throws CommandFailed */
+  /**
+   * Runs a command and returns its result.
+   * @throws CommandFailed
+   */
   do(command: string, fields: Fields = {}, deadlineMs?: number): Promise<ApplicationEvent> {
     return this.result(this.begin(command, fields), deadlineMs);
   }
 
-  /** For commands that have to fail. @returns why */
+  /** Waits for a command that is expected to fail, and returns its error. */
   async failure(id: number, deadlineMs?: number): Promise<CommandFailed> {
     try {
       await this.result(id, deadlineMs);
@@ -128,7 +134,7 @@ export class ApplicationProcess {
     throw new Error(`command ${String(id)} was done instead of failing`);
   }
 
-  /** Waits for an event with these fields that nobody has taken yet. */
+  /** Waits for an unconsumed event with these fields, and consumes it. */
   expect(
     sentence: string,
     event: string,
@@ -140,7 +146,7 @@ export class ApplicationProcess {
     return this.#expectWhere(sentence, fits, deadlineMs);
   }
 
-  /** The next request that waits for the application's answer. */
+  /** Waits for the next request that the application has yet to answer. */
   async request(
     method: string,
     deadlineMs?: number,
@@ -149,12 +155,12 @@ export class ApplicationProcess {
     return { name: event['request'] as string, message: parseSipText(event['text'] as string) };
   }
 
-  /** The next event of a dialog. */
+  /** Waits for the next event of a dialog. */
   dialogEvent(dialog: unknown, name: string, deadlineMs?: number): Promise<ApplicationEvent> {
     return this.expect(`the dialog has the event ${name}`, 'dialog', { dialog, name }, deadlineMs);
   }
 
-  /** SIGKILL: the application has no chance to say goodbye. */
+  /** Kills the application with SIGKILL, so that it cannot shut down gracefully. */
   kill(): Promise<void> {
     return this.#process.kill();
   }

@@ -1,4 +1,4 @@
-/** The SIP engine as a process of its own, as systemd starts it, on ports that are free. */
+/** Runs the SIP engine as a separate process, as systemd would, on free ports. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,9 +9,9 @@ export interface EngineOptions {
   readonly secret?: string;
   /** Default `127.0.0.1:0`. */
   readonly control?: string;
-  /** `udp:127.0.0.1:0` and so on; that one is the default. */
+  /** Listen addresses. Default: `udp:127.0.0.1:0`. */
   readonly listen?: readonly string[];
-  /** The configuration file, as data. */
+  /** Contents of the configuration file. */
   readonly config?: Readonly<Record<string, unknown>>;
   readonly namespace?: string;
 }
@@ -49,7 +49,10 @@ export class EngineProcess {
     this.sip = sip.split(',').map(parseEndpoint);
   }
 
-  /** @throws when it does not become ready, with what it logged */
+  /**
+   * Starts the engine and waits until it is ready.
+   * @throws Error with the engine's log if it does not become ready.
+   */
   static async start(options: EngineOptions = {}): Promise<EngineProcess> {
     const secret = options.secret ?? SECRET;
     const folder = mkdtempSync(join(tmpdir(), 'sip-engine-'));
@@ -77,12 +80,12 @@ export class EngineProcess {
     return this.#process.pid;
   }
 
-  /** Undefined while it runs. */
+  /** Exit code or signal; undefined while the engine runs. */
   get exit(): string | undefined {
     return this.#process.exit;
   }
 
-  /** Its log: JSON lines. */
+  /** The engine's log, as JSON lines. */
   get log(): string {
     return this.#process.errors;
   }
@@ -91,7 +94,10 @@ export class EngineProcess {
     return this.#process.usage();
   }
 
-  /** @throws when it does not listen there */
+  /**
+   * Returns the engine's SIP endpoint for a transport.
+   * @throws Error if the engine does not listen on that transport.
+   */
   at(protocol: 'udp' | 'tcp' | 'tls' = 'udp'): SipPort {
     const found = this.sip.find((one) => one.protocol === protocol);
     if (found === undefined) throw new Error(`the engine does not listen on ${protocol}`);
@@ -102,12 +108,12 @@ export class EngineProcess {
     this.#process.signal(signal);
   }
 
-  /** Waits for its end. @returns its code or signal */
+  /** Waits for the process to exit and returns its exit code or signal. */
   ended(): Promise<string> {
     return this.#process.ended();
   }
 
-  /** In good order; a drain that lasts is cut short. @returns its code or signal */
+  /** Stops the engine gracefully, cutting a long drain short, and returns its exit code or signal. */
   async stop(graceMs = 1_000): Promise<string> {
     const exit = await this.#process.stop(graceMs);
     rmSync(this.#folder, { recursive: true, force: true });

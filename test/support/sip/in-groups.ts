@@ -1,6 +1,6 @@
-/** Work for hundreds of calls without a burst that a socket's buffer would lose. */
+/** Processes hundreds of calls in batches, so that no burst overflows a socket buffer. */
 
-/** @returns how many succeeded, and why the others did not */
+/** Runs `work` in batches of `size` and returns the success count and the failure messages. */
 export async function inGroups<T>(
   things: readonly T[],
   size: number,

@@ -1,6 +1,6 @@
 /**
- * A program that speaks in lines: what it has said so far, a wait for a line of it, words to its input, and what it
- * has cost. It dies with the test that started it, even when that is killed.
+ * A child process with line-based I/O: collects its output, waits for lines, writes input and reports resource usage.
+ * It exits with the test process, even if that is killed.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,12 +23,15 @@ export interface ProcessUsage {
   readonly rssKiB: number;
 }
 
-/** USER_HZ of every Linux that Node runs on: /proc counts in it (proc(5)). */
+/** One USER_HZ tick, the unit of /proc (proc(5)), on every Linux that Node supports. */
 const TICK_MS = 10;
 const STOP_MS = 5_000;
 const SHOWN_MAX = 4_000;
 
-/** proc(5): fields 14 and 15 of stat, counted behind the name in parentheses; VmRSS of status. */
+/**
+ * Reads CPU time and RSS. proc(5): fields 14 and 15 of stat, counted from the end of the parenthesised name, and VmRSS
+ * of status.
+ */
 export function readProcessUsage(pid: number): ProcessUsage {
   const stat = readFileSync(`/proc/${String(pid)}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -64,7 +67,7 @@ export class LineProcess {
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk));
     this.#child.stderr?.setEncoding('utf8').on('data', (chunk: string) => (this.#errors += chunk));
     this.#child.stdin?.on('error', () => {
-      // It ended before it had read its input; whoever waits for a line of it learns that.
+      // The process exited before reading its input; `line` reports the exit.
     });
   }
 
@@ -73,7 +76,7 @@ export class LineProcess {
     return this.#child.pid;
   }
 
-  /** Its code or the signal that ended it; undefined while it runs. */
+  /** Exit code or terminating signal; undefined while the process runs. */
   get exit(): string | undefined {
     return this.#exit;
   }
@@ -91,7 +94,10 @@ export class LineProcess {
     this.#child.stdin?.write(`${line}\n`);
   }
 
-  /** @returns the first line that fits. @throws when it ends before, with what it said on standard error */
+  /**
+   * Waits for the first matching line and returns it.
+   * @throws Error with the standard error output if the process exits first.
+   */
   async line(sentence: string, fits: (line: string) => boolean, deadlineMs = 10_000): Promise<string> {
     const found = await waitFor(
       sentence,
@@ -109,7 +115,7 @@ export class LineProcess {
     );
   }
 
-  /** SIGTERM, and SIGKILL when that is not enough. Idempotent. @returns how it ended */
+  /** Sends SIGTERM, then SIGKILL after the grace period. Returns the exit code or signal. Idempotent. */
   async stop(graceMs = STOP_MS): Promise<string> {
     if (this.#exit === undefined) this.#child.kill('SIGTERM');
     const timer = setTimeout(() => this.#child.kill('SIGKILL'), scaledMs(graceMs));
@@ -124,12 +130,12 @@ export class LineProcess {
     await this.#exited;
   }
 
-  /** Sends a signal without waiting for anything. */
+  /** Sends a signal without waiting for its effect. */
   signal(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
   }
 
-  /** Waits for its end. @returns its code or signal */
+  /** Waits for the process to exit and returns its exit code or signal. */
   async ended(): Promise<string> {
     await this.#exited;
     return this.#exit ?? '';

@@ -1,8 +1,11 @@
 /**
- * Hundreds of phones behind one socket, in a process of their own, so that they can live in another network namespace.
- * Commands come in as JSON lines: `establish`, `pass` (calls that end at
- * once), `exchange` (OPTIONS, reinvite, BYE from the phones), `first` (one
- * OPTIONS, again and again until it is answered), `expect` (answers a request of the application in every call).
+ * Simulates hundreds of phones on one socket, in a separate process so that they can run in another network namespace.
+ * Commands arrive as JSON lines:
+ * - `establish` sets up calls.
+ * - `pass` makes calls that end immediately.
+ * - `exchange` sends OPTIONS, a re-INVITE or BYE from the phones.
+ * - `first` retransmits one OPTIONS until it is answered.
+ * - `expect` answers a request of the application in every call.
  */
 import { createInterface } from 'node:readline';
 import { inGroups } from './in-groups.js';
@@ -14,7 +17,7 @@ import { sdp } from './sip-text.js';
 interface Command {
   readonly id: number;
   readonly do: 'establish' | 'pass' | 'exchange' | 'first' | 'expect';
-  /** Of the calls, which ones: from, and before which. */
+  /** Index range of the calls to use: `from` is inclusive, `to` exclusive. */
   readonly from?: number;
   readonly to?: number;
   readonly what: string;
@@ -23,8 +26,10 @@ interface Command {
 }
 
 const AT_ONCE = 10;
-/** Retransmission of the first request after a takeover: it may have gone to the dead node's card. */
-const AGAIN_MS = 20;
+/**
+ * Retransmission interval of the first request after a takeover, which may have gone to the failed node's MAC address.
+ */
+const RETRANSMIT_MS = 20;
 const [address = ''] = process.argv.slice(2);
 const peer = await RawSipPeer.open({ address });
 const calls: RawDialog[] = [];
@@ -72,7 +77,7 @@ async function first(): Promise<object> {
   const isAnswer = isResponse(200, 'OPTIONS');
   const before = peer.count(isAnswer);
   const request = call.request('OPTIONS');
-  const again = setInterval(() => peer.send(request.text, call.engine), AGAIN_MS);
+  const again = setInterval(() => peer.send(request.text, call.engine), RETRANSMIT_MS);
   try {
     await call.response(request, 200);
   } finally {
@@ -91,7 +96,7 @@ function expectAll(command: Command): Promise<object> {
 
 const COMMANDS = { establish, pass, exchange, first, expect: expectAll };
 
-async function obey(line: string): Promise<void> {
+async function execute(line: string): Promise<void> {
   const command = JSON.parse(line) as Command;
   let answer: object;
   try {
@@ -102,5 +107,5 @@ async function obey(line: string): Promise<void> {
   process.stdout.write(`${JSON.stringify({ id: command.id, ...answer })}\n`);
 }
 
-createInterface({ input: process.stdin }).on('line', (line) => void obey(line));
+createInterface({ input: process.stdin }).on('line', (line) => void execute(line));
 process.stdout.write('ready\n');

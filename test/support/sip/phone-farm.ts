@@ -1,4 +1,4 @@
-/** The phones of phone-farm-main.ts, seen from the test. */
+/** Test handle for the phones of phone-farm-main.ts. */
 import { fileURLToPath } from 'node:url';
 import { LineProcess } from './line-process.js';
 
@@ -22,7 +22,10 @@ export class PhoneFarm {
     return new PhoneFarm(child);
   }
 
-  /** @throws what the phones say */
+  /**
+   * Runs a command and returns its result.
+   * @throws The error that the phone process reports.
+   */
   async do(command: string, fields: object = {}, deadlineMs = 15_000): Promise<FarmResult> {
     this.#lastCommand += 1;
     const id = this.#lastCommand;

@@ -1,6 +1,6 @@
 /**
- * One dialog of a raw peer, in either role: it numbers, tags and routes what the test sends (RFC 3261 12) and answers
- * nothing by itself.
+ * One dialog of a raw peer, as UAC or UAS. It adds CSeq, tags and routes to what the test sends (RFC 3261 12), and
+ * never responds automatically.
  */
 import type { SipPort } from './engine-process.js';
 import type { RawSipPeer, ReceivedSip } from './raw-sip-peer.js';
@@ -26,7 +26,7 @@ export interface MessageParts {
 
 export interface DialogStart {
   readonly peer: RawSipPeer;
-  /** Where the engine listens. */
+  /** The engine's SIP endpoint. */
   readonly engine: SipPort;
   /** User part of the request-URI; default `service`. */
   readonly user?: string;
@@ -64,7 +64,7 @@ export class RawDialog {
     this.#cseq = cseq;
   }
 
-  /** A dialog-to-be that this peer begins. */
+  /** Prepares a dialog that this peer initiates. */
   static calling(start: DialogStart): RawDialog {
     const { peer, engine } = start;
     const transport = peer.protocol === 'udp' ? '' : `;transport=${peer.protocol}`;
@@ -80,7 +80,7 @@ export class RawDialog {
     return new RawDialog(start, localTag, sides, 0);
   }
 
-  /** The dialog-to-be that an INVITE or SUBSCRIBE to this peer begins. */
+  /** Prepares the dialog that an incoming INVITE or SUBSCRIBE initiates. */
   static called(start: DialogStart, request: SipText): RawDialog {
     const localTag = token();
     const to = headerOf(request, 'To');
@@ -106,7 +106,7 @@ export class RawDialog {
     return this.#sides.remoteTarget;
   }
 
-  /** Takes tag, target and routes of a 1xx with a tag or a 2xx (RFC 3261 12.1.2). */
+  /** Takes the remote tag, target and route set from a 2xx or a tagged 1xx (RFC 3261 12.1.2). */
   learn(response: SipText): void {
     this.#sides.remote = headerOf(response, 'To');
     const contact = headerOf(response, 'Contact');
@@ -114,13 +114,13 @@ export class RawDialog {
     this.#sides.routes = allOf(response, 'Record-Route').reverse();
   }
 
-  /** Writes the next request of the dialog. @returns it as sent */
+  /** Sends the next request of the dialog and returns it. */
   request(method: string, parts: MessageParts = {}): SipText {
     this.#cseq += 1;
     return this.#send(method, this.#cseq, parts);
   }
 
-  /** The first INVITE, with an offer. */
+  /** Sends an INVITE with an offer. */
   invite(parts: MessageParts = {}): SipText {
     return this.request('INVITE', {
       body: sdp(),
@@ -133,7 +133,7 @@ export class RawDialog {
     return ['Contact', `<${this.peer.uri()}>`];
   }
 
-  /** A request as if there had been a dialog: with a To tag that the engine never gave. */
+  /** Sends an in-dialog request with a To tag that the engine never issued. */
   unknownDialog(method: string): SipText {
     if (this.remoteTag === '') this.#sides.remote += `;tag=${token()}`;
     const headers: HeaderList = [
@@ -145,17 +145,17 @@ export class RawDialog {
     return this.request(method, { headers });
   }
 
-  /** A request with a number of its own, whatever came before. */
+  /** Sends a request with an explicit CSeq number. */
   repeatNumber(method: string, number: number): SipText {
     return this.#send(method, number, {});
   }
 
-  /** To a 2xx: a request of its own, with the number of the INVITE (RFC 3261 13.2.2.4). */
+  /** Sends the ACK for a 2xx: a separate request with the INVITE's CSeq number (RFC 3261 13.2.2.4). */
   ack(invite: SipText, parts: MessageParts = {}): SipText {
     return this.#send('ACK', cseqOf(invite).number, parts);
   }
 
-  /** To another final response: within the transaction of the INVITE (RFC 3261 17.1.1.3). */
+  /** Sends the ACK for a non-2xx final response, within the INVITE transaction (RFC 3261 17.1.1.3). */
   ackFailure(invite: SipText, response: SipText): void {
     this.#sendWithin(invite, 'ACK', headerOf(response, 'To'));
   }
@@ -164,7 +164,7 @@ export class RawDialog {
     this.#sendWithin(invite, 'CANCEL', headerOf(invite, 'To'), parts);
   }
 
-  /** The next response to a request of ours. */
+  /** Waits for the next response to `request` with this status. */
   async response(request: SipText, status: number, deadlineMs?: number): Promise<ReceivedSip> {
     const wanted = cseqOf(request);
     return this.peer.expect(
@@ -178,7 +178,7 @@ export class RawDialog {
     );
   }
 
-  /** INVITE, 200, ACK. @returns the 200 */
+  /** Completes INVITE, 200 and ACK, and returns the 200. */
   async establish(parts: MessageParts = {}): Promise<ReceivedSip> {
     const invite = this.invite(parts);
     const ok = await this.response(invite, 200);
@@ -187,13 +187,13 @@ export class RawDialog {
     return ok;
   }
 
-  /** A request of ours, and its response with that status. */
+  /** Sends a request and waits for a response with this status. */
   async exchange(method: string, status: number, parts: MessageParts = {}): Promise<ReceivedSip> {
     const request = this.request(method, parts);
     return this.response(request, status);
   }
 
-  /** The next request of the other side in this dialog. */
+  /** Waits for the next incoming request with this method in the dialog. */
   async incoming(method: string, deadlineMs?: number): Promise<ReceivedSip> {
     return this.peer.expect(
       `a ${method} of the dialog arrives`,
@@ -203,7 +203,7 @@ export class RawDialog {
     );
   }
 
-  /** With our tag, and our Contact where a response makes or refreshes a dialog. */
+  /** Sends a response with the local tag, plus the local Contact if the response creates or refreshes a dialog. */
   answer(
     request: ReceivedSip,
     status: number,

@@ -1,6 +1,6 @@
 /**
- * A SIP device that does nothing by itself: it sends what a test writes and keeps what arrives. No retransmission, no
- * automatic answer, so that a test sees exactly what the engine does.
+ * A passive SIP device that sends what a test writes and records what arrives. It never retransmits or responds
+ * automatically, so a test sees exactly what the engine does.
  */
 import { createSocket, type RemoteInfo, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -16,24 +16,24 @@ export interface ReceivedSip extends SipText {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly atMs: number;
-  /** Back the way it came. */
+  /** Sends text back over the flow that the message arrived on. */
   readonly reply: (text: string) => void;
 }
 
 export interface PeerOptions {
   readonly protocol?: PeerProtocol;
   readonly address?: string;
-  /** Default: any free one. */
+  /** Default: a free port. */
   readonly port?: number;
   /** For TLS. */
   readonly certificate?: { readonly key: string; readonly cert: string };
 }
 
-/** Cuts a stream into messages by Content-Length (RFC 3261 18.3); CRLF between them is keep-alive. */
-class StreamCutter {
+/** Splits a stream into messages by Content-Length (RFC 3261 18.3). CRLFs between messages are keep-alives. */
+class StreamFramer {
   #bytes = Buffer.alloc(0);
 
-  /** The keep-alives since the last call are counted, not returned. */
+  /** Returns the messages that this chunk completes. Keep-alives are skipped. */
   push(chunk: Buffer): string[] {
     this.#bytes = Buffer.concat([this.#bytes, chunk]);
     const messages: string[] = [];
@@ -61,7 +61,7 @@ interface Arrival {
   readonly reply: (text: string) => void;
 }
 
-/** The way a peer is reached and reaches others. */
+/** The transport of a peer. */
 interface Link {
   readonly port: number;
   send(text: string | Uint8Array, to: SipPort): void;
@@ -110,7 +110,7 @@ class StreamLink implements Link {
     return (this.#server?.address() as AddressInfo).port;
   }
 
-  /** Over the connection that leads there, or a new one. */
+  /** Sends over the existing connection to the destination, or opens a new one. */
   send(text: string | Uint8Array, to: SipPort): void {
     const key = `${to.address}:${String(to.port)}`;
     const known = this.#sockets.get(key);
@@ -131,7 +131,7 @@ class StreamLink implements Link {
 
   #connect(to: SipPort): Socket {
     const place = { host: to.address, port: to.port };
-    // Whom it talks to is the test's business; the certificate is one that signs itself.
+    // The test chooses the server, and its certificate is self-signed.
     const socket =
       this.#options.protocol === 'tls' ? connectTls({ ...place, rejectUnauthorized: false }) : connect(place);
     this.#watch(socket);
@@ -139,7 +139,7 @@ class StreamLink implements Link {
   }
 
   #watch(socket: Socket): void {
-    const cutter = new StreamCutter();
+    const cutter = new StreamFramer();
     this.#all.add(socket);
     socket.setNoDelay();
     socket.on('error', () => socket.destroy());
@@ -157,14 +157,14 @@ class StreamLink implements Link {
   }
 }
 
-/** How a peer's messages are recognised: by a request's method, or a response's status and CSeq method. */
-export type Fits = (message: SipText) => boolean;
+/** Matches a message: a request by its method, or a response by its status and CSeq method. */
+export type MessageMatcher = (message: SipText) => boolean;
 
-export function isRequest(method: string): Fits {
+export function isRequest(method: string): MessageMatcher {
   return (message) => message.method === method;
 }
 
-export function isResponse(status: number, method?: string): Fits {
+export function isResponse(status: number, method?: string): MessageMatcher {
   return (message) =>
     message.status === status && (method === undefined || cseqOf(message).method === method);
 }
@@ -172,7 +172,7 @@ export function isResponse(status: number, method?: string): Fits {
 export class RawSipPeer {
   readonly protocol: PeerProtocol;
   readonly address: string;
-  /** All that ever arrived. */
+  /** All messages received so far. */
   readonly received: ReceivedSip[] = [];
   readonly #byCall = new Map<string, ReceivedSip[]>();
   readonly #taken = new Set<ReceivedSip>();
@@ -219,11 +219,11 @@ export class RawSipPeer {
   }
 
   /**
-   * Waits for a message that fits and that nobody has taken yet.
-   * @param callId looks at that call only, where a peer has hundreds
-   * @throws with what arrived instead
+   * Waits for an unconsumed matching message, and consumes it.
+   * @param callId Searches only this call, for peers with hundreds of calls.
+   * @throws Error on timeout, listing the messages that arrived instead.
    */
-  expect(sentence: string, fits: Fits, deadlineMs = 5_000, callId?: string): Promise<ReceivedSip> {
+  expect(sentence: string, fits: MessageMatcher, deadlineMs = 5_000, callId?: string): Promise<ReceivedSip> {
     return waitFor(
       sentence,
       () => {
@@ -246,12 +246,12 @@ export class RawSipPeer {
     return this.expect(sentence, isResponse(status, method), deadlineMs);
   }
 
-  /** How many have arrived that fit, taken or not. */
-  count(fits: Fits): number {
+  /** Counts the matching messages received, consumed or not. */
+  count(fits: MessageMatcher): number {
     return this.received.filter(fits).length;
   }
 
-  /** Drops the connections as a phone does that loses its network; nothing for UDP. */
+  /** Drops all connections, like a phone that loses its network. No effect on UDP. */
   closeConnections(): void {
     if (this.#link instanceof StreamLink) this.#link.closeConnections();
   }

@@ -1,4 +1,4 @@
-/** An engine, an application and as many phones as a test wants: what the tests of applications begin with. */
+/** Fixture for application tests: an engine, an application and any number of phones. */
 import type { TestContext } from '../spec.js';
 import {
   ApplicationProcess,
@@ -15,13 +15,13 @@ export interface BenchOptions {
   readonly engine?: EngineOptions;
   readonly name?: ApplicationName;
   readonly application?: ApplicationOptions;
-  /** What phones speak; the engine has to listen on it. */
+  /** Transport of the phones. The engine must listen on it. */
   readonly protocol?: PeerProtocol;
   readonly certificate?: PeerOptions['certificate'];
 }
 
-/** A call that stands, and what the application calls it. */
-export interface StandingCall {
+/** An established call and the application's name for its dialog. */
+export interface EstablishedCall {
   readonly call: RawDialog;
   readonly dialog: string;
 }
@@ -40,7 +40,7 @@ export class SipBench {
     };
   }
 
-  /** Both are stopped when the test or the file is over. */
+  /** Starts the engine and the application. Both are stopped when the test or file ends. */
   static async start(t: TestContext, options: BenchOptions = {}): Promise<SipBench> {
     const engine = await EngineProcess.start(options.engine);
     t.defer(() => engine.stop());
@@ -60,13 +60,13 @@ export class SipBench {
     return peer;
   }
 
-  /** A phone that is about to call. */
+  /** Opens a phone and prepares an outgoing dialog. */
   async startCall(t: TestContext, user?: string): Promise<RawDialog> {
     const peer = await this.openPeer(t);
     return RawDialog.calling({ peer, engine: this.at, ...(user === undefined ? {} : { user }) });
   }
 
-  /** The call of a phone that the application has answered. */
+  /** Sets up a call from a phone that the application answers. */
   async answeredCall(
     t: TestContext,
     options: {
@@ -74,7 +74,7 @@ export class SipBench {
       readonly invite?: MessageParts;
       readonly sdp?: string;
     } = {},
-  ): Promise<StandingCall> {
+  ): Promise<EstablishedCall> {
     const call = await this.startCall(t);
     const invite = call.invite(options.invite);
     const { name } = await this.application.request('INVITE');
@@ -92,7 +92,7 @@ export class SipBench {
     return RawDialog.called({ peer, engine: this.at }, request);
   }
 
-  /** The application has begun a createUAC to a new phone, whose INVITE has arrived. */
+  /** Has the application call a new phone with createUAC, and waits for the INVITE to arrive. */
   async receiveCall(t: TestContext, options: object = {}, listen: readonly string[] = []) {
     const peer = await this.openPeer(t);
     const command = this.application.begin('createUAC', {
@@ -104,12 +104,12 @@ export class SipBench {
     return { peer, command, invite, callee: this.called(peer, invite) };
   }
 
-  /** A call of the application that a phone has answered. */
+  /** Sets up a call from the application that a phone answers. */
   async madeCall(
     t: TestContext,
     options: object = {},
     listen: readonly string[] = [],
-  ): Promise<StandingCall> {
+  ): Promise<EstablishedCall> {
     const { command, invite, callee } = await this.receiveCall(t, options, listen);
     callee.answer(invite, 200, { body: sdp(42_000) });
     await callee.incoming('ACK');
@@ -122,8 +122,8 @@ export class SipBench {
   }
 }
 
-/** A response to a request that makes no dialog, or that has to be strange. */
-export function answerOutside(request: ReceivedSip, status: number, parts: MessageParts = {}): void {
+/** Responds without dialog state, for out-of-dialog requests and deliberately unusual responses. */
+export function respondOutOfDialog(request: ReceivedSip, status: number, parts: MessageParts = {}): void {
   const headers = [...responseHeaders(request, token()), ...(parts.headers ?? [])];
   request.reply(writeSipText(`SIP/2.0 ${String(status)} Because`, headers, parts.body));
 }

@@ -1,12 +1,12 @@
 /**
- * SIP messages as a test writes and reads them: text, without the engine's own parser, so that a mistake of that one
- * is seen. Good for well-formed messages only.
+ * Builds and parses SIP messages for tests without the engine's parser, so that its bugs stay visible. Handles only
+ * well-formed messages.
  */
 import { randomBytes } from 'node:crypto';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 
-/** RFC 3261 7.3.3, and 3515, 6665. */
+/** Compact header names (RFC 3261 7.3.3, RFC 3515, RFC 6665). */
 const COMPACT: Readonly<Record<string, string>> = {
   i: 'call-id',
   m: 'contact',
@@ -26,10 +26,10 @@ const COMPACT: Readonly<Record<string, string>> = {
 export interface SipText {
   readonly text: string;
   readonly startLine: string;
-  /** Of a request, otherwise empty. */
+  /** Empty for a response. */
   readonly method: string;
   readonly uri: string;
-  /** Of a response, otherwise 0. */
+  /** 0 for a request. */
   readonly status: number;
   readonly headers: HeaderList;
   readonly body: string;
@@ -67,7 +67,7 @@ export function allOf(message: SipText, name: string): string[] {
   return message.headers.filter(([known]) => known === headerName(name)).map(([, value]) => value);
 }
 
-/** The first value, or the empty text. */
+/** Returns the first value of a header, or an empty string. */
 export function headerOf(message: SipText, name: string): string {
   return allOf(message, name)[0] ?? '';
 }
@@ -77,7 +77,7 @@ export function cseqOf(message: SipText): { readonly number: number; readonly me
   return { number: Number(number), method };
 }
 
-/** The tag of a From or To value, or the empty text. */
+/** Returns the tag of a From or To value, or an empty string. */
 export function tagOf(value: string): string {
   return /;\s*tag=([^;,\s]+)/i.exec(value.slice(value.indexOf('>') + 1))?.[1] ?? '';
 }
@@ -91,13 +91,16 @@ export function token(bytes = 6): string {
   return randomBytes(bytes).toString('hex');
 }
 
-/** The text of a message; Content-Length is counted, and added even for an empty body. */
+/** Serialises a message. Content-Length is always computed and added, even for an empty body. */
 export function writeSipText(startLine: string, headers: HeaderList, body = ''): string {
   const lines = headers.map(([name, value]) => `${name}: ${value}`);
   return [startLine, ...lines, `Content-Length: ${String(Buffer.byteLength(body))}`, '', body].join('\r\n');
 }
 
-/** The headers a response repeats, in their order (RFC 3261 8.2.6.2). @param toTag added unless there is one */
+/**
+ * Returns the headers that a response copies from its request, in order (RFC 3261 8.2.6.2).
+ * @param toTag Added unless To already has a tag.
+ */
 export function responseHeaders(request: SipText, toTag: string): HeaderList {
   const to = headerOf(request, 'To');
   return [
@@ -110,7 +113,10 @@ export function responseHeaders(request: SipText, toTag: string): HeaderList {
   ];
 }
 
-/** A small offer or answer. @param direction `a=sendrecv` and its like */
+/**
+ * Builds a minimal SDP offer or answer.
+ * @param direction The direction attribute, such as `sendrecv`.
+ */
 export function sdp(port = 40_000, direction = 'sendrecv', version = 1): string {
   const lines = [
     'v=0',

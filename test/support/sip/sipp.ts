@@ -1,6 +1,6 @@
 /**
- * SIPp (Debian's sip-tester) with a scenario that a test brings as text: an independent SIP stack, and the load
- * generator of the benches. Every run ends by itself or at a deadline.
+ * Runs SIPp (Debian's sip-tester) with a scenario given as text. It serves as an independent SIP stack and as the load
+ * generator of the benchmarks. Every run ends by itself or at a deadline.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,27 +28,27 @@ export interface SippOptions {
 }
 
 export interface SippReport {
-  /** 0: every call went as the scenario says. */
+  /** '0' if every call followed the scenario. */
   readonly exit: string;
   readonly successful: number;
   readonly failed: number;
   readonly retransmissions: number;
-  /** Of the scenario's response time 1, in whole ms. */
+  /** Samples of the scenario's response time 1, in whole ms. */
   readonly responseMs: readonly number[];
-  /** What it complained of. */
+  /** SIPp's error output. */
   readonly errors: string;
 }
 
 const ERRORS_SHOWN_MAX = 3_000;
 
-/** The last line of -trace_stat by the names of the first. Pure. */
+/** Parses the last line of -trace_stat, keyed by the column names in the first line. Pure. */
 export function parseSippStatistics(text: string): ReadonlyMap<string, string> {
   const lines = text.trim().split('\n');
   const values = (lines.at(-1) ?? '').split(';');
   return new Map((lines[0] ?? '').split(';').map((name, index) => [name, values[index] ?? '']));
 }
 
-/** The lines of -trace_rtt: date, ms, number of the response time. Pure. */
+/** Returns the times from -trace_rtt, whose columns are date, ms and response time number. Pure. */
 export function parseSippTimes(text: string): number[] {
   return text
     .trim()
@@ -109,7 +109,7 @@ export class Sipp {
     return this.#process.pid;
   }
 
-  /** Waits until all calls are over, at most until the deadline. */
+  /** Waits until all calls have ended or the deadline expires. */
   async report(): Promise<SippReport> {
     const timer = setTimeout(() => this.#process.signal('SIGKILL'), scaledMs(this.#deadlineMs));
     const exit = await this.#process.ended();
@@ -117,7 +117,7 @@ export class Sipp {
     return this.#read(exit);
   }
 
-  /** Ends a scenario that waits for calls (SIGUSR1: no new calls, then the end). */
+  /** Stops a scenario that waits for calls. SIGUSR1 makes SIPp refuse new calls and then exit. */
   async stop(): Promise<SippReport> {
     this.#process.signal('SIGUSR1');
     const timer = setTimeout(() => this.#process.signal('SIGKILL'), scaledMs(2_000));

@@ -1,7 +1,7 @@
 /**
- * Two nodes on one LAN with the network of a box: on each a Redis of its own, a replica of the partner's, an engine on
- * both service addresses and an application; phones beside them. No keepalived and no node service: the test itself
- * kills, moves the address and gives the order.
+ * Takeover fixture: two nodes and phones on the LAN of a lab site. Each node has its own Redis, a replica of its
+ * partner's, an engine on both service addresses and an application. There is no keepalived or node service: the test
+ * itself kills a node, moves the address and commands the takeover.
  */
 import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -51,7 +51,7 @@ export class TakeoverLab {
   });
   #farm: PhoneFarm | undefined;
 
-  /** Everything is gone when the test or the file is over. */
+  /** Starts the fixture. It is removed when the test or file ends. */
   static async open(t: Pick<TestContext, 'defer'>): Promise<TakeoverLab> {
     const lab = new TakeoverLab();
     t.defer(() => rmSync(lab.#folder, { recursive: true, force: true }));
@@ -80,12 +80,15 @@ export class TakeoverLab {
     return node;
   }
 
-  /** Where phones reach the engine that owns the address. */
+  /** Returns the SIP endpoint on a node's service address. */
   at(id: SiteNodeId): { readonly address: string; readonly port: number } {
     return { address: SERVICE_ADDRESSES[id], port: SIP_PORT };
   }
 
-  /** Waits until the node's replica has the dialogs of the partner: a machine that is busy answers calls without it. */
+  /**
+   * Waits until the node's replica has the partner's dialogs. On a busy host, calls are answered before they are
+   * replicated.
+   */
   async waitForDialogs(id: SiteNodeId, addressId: string, count: number): Promise<void> {
     await waitFor(`the replica on ${id} has ${String(count)} dialogs`, async () => {
       const keys = await this.#in(id, ['redis-cli', '-p', String(PARTNER_PORT), 'hkeys', `sip:${addressId}`]);
@@ -94,7 +97,7 @@ export class TakeoverLab {
     });
   }
 
-  /** As by a power cut: every process at once, and the link. */
+  /** Simulates a power cut: kills every process at once and takes the link down. */
   async kill(id: SiteNodeId): Promise<void> {
     const { stores, engine, application } = this.node(id);
     const ends = [engine.kill(), application.kill(), ...stores.map((store) => store.kill())];
@@ -102,13 +105,13 @@ export class TakeoverLab {
     await this.#network.setPort(id, 'down');
   }
 
-  /** The address appears on the node, which says so to the LAN without waiting for anybody. */
+  /** Adds an address to the node and sends a gratuitous ARP without waiting for it. */
   async addAddress(id: SiteNodeId, address: string): Promise<void> {
     await this.#in(id, ['ip', 'address', 'add', `${address}/24`, 'dev', NODE_INTERFACE]);
     void this.#in(id, ['arping', '-U', '-c', '1', '-I', NODE_INTERFACE, address]).catch(() => undefined);
   }
 
-  /** @returns the engine's report */
+  /** Commands the takeover of an address and returns the engine's report. */
   takeOver(id: SiteNodeId, addressId: string, generation: number): Promise<unknown> {
     const params = { addressId, generation };
     return callRpc({ path: this.node(id).adminPath, method: 'takeOver', params, deadlineMs: 5_000, clock });
@@ -139,7 +142,7 @@ export class TakeoverLab {
 
   async #startNode(id: SiteNodeId, stores: readonly LineProcess[]): Promise<void> {
     const { namespace } = getSpace(this.#plan, id);
-    await waitFor(`the replica on ${id} is in step`, async () => {
+    await waitFor(`the replica on ${id} is in sync`, async () => {
       const info = await this.#in(id, ['redis-cli', '-p', String(PARTNER_PORT), 'info', 'replication']);
       return info.includes('master_link_status:up');
     });

@@ -25,7 +25,7 @@ const checkedLengths = new Map<string, number>();
 /** Powers on every node and waits until the site is healthy. */
 async function restoreNodes(): Promise<void> {
   for (const node of SITE_NODES) if (!box.isOn(node)) await box.powerOn(node);
-  await box.returnHome();
+  await box.failBackAll();
   await waitFor('all nodes are in sync', () => isEverythingInSync(box), {
     deadlineMs: 30_000,
     intervalMs: 200,
@@ -34,12 +34,12 @@ async function restoreNodes(): Promise<void> {
 
 /** Ends all calls, logs out the agents and unregisters the phones. */
 async function clearCalls({ lab, phones }: StorySite): Promise<void> {
-  for (const node of SITE_NODES) await lab.calm([], node);
+  for (const node of SITE_NODES) await lab.reset([], node);
   for (const phone of phones) {
     await lab.dialCode(phone, '*12');
     await lab.phones.register(phone.extension, 0);
   }
-  for (const node of SITE_NODES) await lab.isQuiet(node);
+  for (const node of SITE_NODES) await lab.waitUntilIdle(node);
 }
 
 async function takeNewLogErrors(): Promise<string[]> {

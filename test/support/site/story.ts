@@ -1,6 +1,6 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
 import type { Box } from '../../../ops/lab/box.js';
-import type { AgentOrder } from '../../../ops/softphone/ua-commands.js';
+import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import type { SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';
@@ -34,7 +34,7 @@ export class StorySite {
   async registerPhone(
     extension: string,
     node: SiteNodeId = 'a',
-    options: Partial<AgentOrder> = {},
+    options: Partial<OpenUaCommand> = {},
   ): Promise<Phone> {
     const phone = await this.lab.plugIn(extension, options, node);
     this.phones.push(phone);
@@ -45,7 +45,7 @@ export class StorySite {
   async logInAgent(
     extension: string,
     node: SiteNodeId = 'a',
-    options: Partial<AgentOrder> = {},
+    options: Partial<OpenUaCommand> = {},
   ): Promise<Phone> {
     const phone = await this.registerPhone(extension, node, options);
     await this.lab.logIn(phone, extension.replace(/^8/, '1'));
@@ -61,10 +61,10 @@ export class StorySite {
   async answer(phone: Phone, callerLeg: string): Promise<ConnectedCall> {
     const { lab } = this;
     const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, `${phone.extension} rings`);
-    await lab.phones.order({ do: 'answer', call: id });
+    await lab.phones.command({ do: 'answer', call: id });
     const caller: Party = [lab.trunk, 'carrier', callerLeg, CARRIER_HZ];
     const agent: Party = [lab.phones, phone.extension, id, phone.hz];
-    await lab.talk(caller, agent);
+    await lab.waitForTwoWayAudio(caller, agent);
     return { caller, agent, callerLeg, agentLeg: id };
   }
 
@@ -75,7 +75,7 @@ export class StorySite {
   /** Waits until `node` handles exactly `count` calls. */
   async untilCallCount(node: SiteNodeId, count: number): Promise<void> {
     await waitFor(`node ${node} handles ${String(count)} calls`, async () => {
-      const calls = await this.lab.ask<readonly unknown[]>(node, 'calls');
+      const calls = await this.lab.request<readonly unknown[]>(node, 'calls');
       return calls.length === count || notYet(calls);
     });
   }

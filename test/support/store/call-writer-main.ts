@@ -1,14 +1,15 @@
 /**
- * A process that opens and closes calls as fast as the clock lets it, by way of a journal, until it is killed. Prints
- * `durable N` when all of the calls up to N are on the disk, and `closed N` with the number of orphans at the start.
- * With `drain` it opens no call: it ends when everything is in the store.
- * Arguments: folder of the journal, port of rqlited, number of the first call, `calls` or `drain`.
+ * Opens and closes CDRs through a journal at a high rate until it is killed. Prints `closed N` with the number of
+ * orphaned CDRs at start, and `durable N` once all calls up to N are on disk. In `drain` mode it opens no calls and
+ * exits when everything is in the store.
+ *
+ * Arguments: journal directory, rqlited port, number of the first call, `calls` or `drain`.
  */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
-import { openCallRecords } from './open-call-records.js';
+import { openCdrs } from './open-call-records.js';
 
 const CALLS_PER_TURN = 3;
 const TURN_MS = 4;
@@ -17,7 +18,7 @@ const [folder = '', port = '', first = '', mode = ''] = process.argv.slice(2);
 const clock = new RealClock();
 const log = openLog({ name: 'call-writer', level: 'silent' });
 const store = new RqliteClient({ host: '127.0.0.1', port: Number(port), clock });
-const { outbox, writer, records } = await openCallRecords({ folder, store, clock, log, rng: systemRng() });
+const { outbox, writer, records } = await openCdrs({ folder, store, clock, log, rng: systemRng() });
 
 function say(line: string): void {
   process.stdout.write(`${line}\n`);

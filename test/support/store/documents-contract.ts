@@ -1,9 +1,12 @@
-/** What every store of configuration documents keeps to: the real one, and the fake of unit tests. */
-import type { ConfigurationDocumentsPort } from '../../../cluster/store/config/config-versions-port.js';
+/** Contract tests for configuration stores, run against both the real store and the fake used in unit tests. */
+import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import { assert, assertRejects } from '../spec.js';
 
-/** @param documents without any document */
-export async function keepsVersions(documents: ConfigurationDocumentsPort): Promise<void> {
+/**
+ * Checks adding, activating and rolling back versions.
+ * @param documents An empty store.
+ */
+export async function keepsVersions(documents: ConfigVersionsPort): Promise<void> {
   assert.is(await documents.findActive('routing'), undefined);
   await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
   const first = await documents.add('routing', '{"a":1}', 'li');
@@ -29,33 +32,43 @@ export async function keepsVersions(documents: ConfigurationDocumentsPort): Prom
   );
   assert.is((await documents.getVersion('routing', 2)).json, '{"a":2}');
 
-  // Going back again does not lead to what was left a moment ago.
+  // A second rollback does not return to the version that was just rolled back.
   await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
   await documents.activate('routing', 2, 'li');
   assert.is((await documents.rollBack('routing', 'li')).version, 1);
 }
 
-/** Two people at two nodes have seen the same version. @param documents without any document */
-export async function activatesInsteadOf(documents: ConfigurationDocumentsPort): Promise<void> {
+/**
+ * Checks conditional activation, as when users on two nodes both edit the same version.
+ * @param documents An empty store.
+ */
+export async function activatesInsteadOf(documents: ConfigVersionsPort): Promise<void> {
   for (const json of ['{"a":1}', '{"a":2}', '{"a":3}']) await documents.add('settings', json, 'li');
   const activate = async (version: number, insteadOf: number): Promise<boolean> =>
     (await documents.activate('settings', version, 'li', insteadOf)).isActive;
   assert.is(await activate(1, 0), true);
   assert.is(await activate(2, 1), true);
-  assert.is(await activate(2, 1), true, 'the same may be asked twice');
-  assert.is(await activate(3, 1), false, 'somebody else was quicker');
+  assert.is(await activate(2, 1), true, 'repeating the request is idempotent');
+  assert.is(await activate(3, 1), false, 'another version was activated first');
   assert.is((await documents.findActive('settings'))?.version, 2);
   await assertRejects(documents.activate('settings', 9, 'li', 2), /version "9"/);
   assert.is((await documents.findActive('settings'))?.version, 2);
 
   assert.is(await activate(3, 2), true);
   const rollBack = async (): Promise<boolean> => (await documents.rollBack('settings', 'li', 3)).isActive;
-  assert.equal([await rollBack(), await rollBack()], [true, false], 'both were asked to go back from 3');
+  assert.equal(
+    [await rollBack(), await rollBack()],
+    [true, false],
+    'only the first rollback from version 3 takes effect',
+  );
   assert.is((await documents.findActive('settings'))?.version, 2);
 }
 
-/** @param documents without any document */
-export async function keepsTheFirst(documents: ConfigurationDocumentsPort): Promise<void> {
+/**
+ * Checks that `addFirst` does not replace an existing version.
+ * @param documents An empty store.
+ */
+export async function keepsTheFirst(documents: ConfigVersionsPort): Promise<void> {
   await documents.addFirst('routing', '{"a":1}', 'setup');
   await documents.addFirst('routing', '{"a":2}', 'setup');
   const active = await documents.findActive('routing');
@@ -63,8 +76,11 @@ export async function keepsTheFirst(documents: ConfigurationDocumentsPort): Prom
   assert.is((await documents.list('routing')).length, 1);
 }
 
-/** @param documents without any document */
-export async function changesPieceByPiece(documents: ConfigurationDocumentsPort): Promise<void> {
+/**
+ * Checks incremental updates through `change`.
+ * @param documents An empty store.
+ */
+export async function changesPieceByPiece(documents: ConfigVersionsPort): Promise<void> {
   const add = (letter: string) =>
     documents.change(
       'prompts',
@@ -72,8 +88,8 @@ export async function changesPieceByPiece(documents: ConfigurationDocumentsPort)
       'li',
     );
   assert.equal([(await add('a')).version, (await add('b')).isActive], [1, true]);
-  assert.is((await add('b')).version, 2, 'the same again is no version');
-  // Of two at one moment the slower one is made out of the quicker one's.
+  assert.is((await add('b')).version, 2, 'unchanged content creates no new version');
+  // With two concurrent changes, the later one is applied on top of the earlier one.
   await Promise.all([add('c'), add('d')]);
   assert.is((await documents.findActive('prompts'))?.json, 'abcd');
   const failing = documents.change(

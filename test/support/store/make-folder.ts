@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from '../spec.js';
 
-/** An empty folder that goes with the test. */
+/** Creates an empty directory that is removed when the test ends. */
 export function makeFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true, force: true }));

@@ -1,11 +1,11 @@
-/** Outbox, writer and call records of one process, wired as in the product. */
+/** The outbox, batching writer and CDR port of one process, wired as in the product. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { BatchingWriter } from '../../../cluster/store/batching-writer.js';
 import { DiskJournalFiles } from '../../../cluster/store/journal-files.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { OutboxCallRecords } from '../../../cluster/store/cdr/outbox-cdrs.js';
+import { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
 import { Outbox } from '../../../cluster/store/outbox.js';
 import {
   combineCallStatements,
@@ -14,19 +14,19 @@ import {
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 
-export interface CallRecordParts {
+export interface CdrParts {
   readonly outbox: Outbox;
   readonly writer: BatchingWriter;
-  readonly records: OutboxCallRecords;
+  readonly records: OutboxCdrs;
 }
 
-export async function openCallRecords(options: {
+export async function openCdrs(options: {
   readonly folder: string;
   readonly store: StorePort;
   readonly clock: Clock;
   readonly log: Log;
   readonly rng: Rng;
-}): Promise<CallRecordParts> {
+}): Promise<CdrParts> {
   const { folder, store, clock, log, rng } = options;
   const files = new DiskJournalFiles(folder);
   const outbox = await Outbox.open({ files, clock, log, segmentBytesMax: 256 * 1024 });
@@ -45,5 +45,5 @@ export async function openCallRecords(options: {
     combine: combineCallStatements,
     refused: new RefusedFile(files),
   });
-  return { outbox, writer, records: new OutboxCallRecords({ outbox, node: 'a', clock, log }) };
+  return { outbox, writer, records: new OutboxCdrs({ outbox, node: 'a', clock, log }) };
 }

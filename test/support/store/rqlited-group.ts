@@ -1,4 +1,4 @@
-/** Real rqlited processes on the loopback, one or three, that can be killed and started again. */
+/** Runs one or three real rqlited processes on loopback, which tests can kill and restart. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '../../../cluster/base/clock.js';
@@ -32,15 +32,15 @@ export class Rqlited {
     this.#child = archiveOutput(spawn(findRqlited(undefined, projectRoot), this.#arguments), 'rqlited');
   }
 
-  /** Until it is ready to be written to. */
+  /** Waits until rqlited accepts writes. */
   async whenReady(): Promise<void> {
     const options = { deadlineMs: 20_000, intervalMs: 50 };
-    const look = async (): Promise<boolean> => {
+    const poll = async (): Promise<boolean> => {
       const code = this.#child?.exitCode ?? undefined;
       if (code !== undefined) throw new Error(`rqlited ended with ${String(code)} instead of listening`);
       return this.client.isReady(500);
     };
-    await waitFor('rqlited is ready', look, options);
+    await waitFor('rqlited is ready', poll, options);
   }
 
   async kill(): Promise<void> {
@@ -60,7 +60,7 @@ export async function startRqlited(t: TestContext): Promise<Rqlited> {
   return rqlited;
 }
 
-/** Three voters with the timers of the product. */
+/** Starts three voters with the production Raft timers. */
 export async function startRqlitedGroup(t: TestContext): Promise<readonly Rqlited[]> {
   const first = await findFreePortRange(6);
   const ports = [first, first + 2, first + 4];

@@ -1,33 +1,33 @@
-/** One leg of a telephone that is told of it without SIP, and sends and hears real RTP. */
-import type { RunningCall } from '../../../appliance/call-control/calls/call-session.js';
+/** One leg of a simulated phone. It sends and receives real RTP but is signalled directly, without SIP. */
+import type { CallSession } from '../../../appliance/call-control/calls/call-session.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
 import type { MediaTicker } from '../../../ops/softphone/media-ticker.js';
 import { UaMedia } from '../../../ops/softphone/ua-media.js';
-import { ADDRESS } from './own-relay.js';
+import { ADDRESS } from './local-rtpengine.js';
 
 export interface Telephone {
   readonly name: string;
-  /** Its tone. */
+  /** Frequency of the tone that it sends. */
   readonly hz: number;
-  /** Preferred first. */
+  /** Codecs in order of preference. */
   readonly codecs: readonly Codec[];
   readonly isSecure: boolean;
-  /** It writes a new key into each description, also when it answers. */
-  readonly isRestless: boolean;
-  /** It is behind a gateway that sends keys as tones. */
-  readonly hasToneKeys?: boolean;
-  /** Of its first packet. Default: any. */
+  /** Puts a new SRTP key in every SDP, including answers. */
+  readonly alwaysRekeys: boolean;
+  /** Is behind a gateway that sends DTMF in band. */
+  readonly hasInbandDtmf?: boolean;
+  /** Sequence number of the first RTP packet. Random by default. */
   readonly firstSequence?: number;
 }
 
 export interface Change {
   readonly isHolding?: boolean;
-  /** To another port. */
+  /** Moves the media to another port. */
   readonly isMoved?: boolean;
   readonly hasNewKey?: boolean;
-  /** It speaks these from now on, at another port. */
+  /** Switches to these codecs, on another port. */
   readonly codecs?: readonly Codec[];
 }
 
@@ -44,17 +44,17 @@ export class Line {
   readonly legId: string;
   readonly #options: LineOptions;
   #media: UaMedia | undefined;
-  /** Of a carrier that announces something before anybody answers. */
+  /** Media of a carrier announcement that is played before the answer. */
   #announcer: UaMedia | undefined;
   #refused = 0;
   telephone: Telephone | undefined;
-  /** In which it is now. */
-  call: RunningCall | undefined;
-  /** What the relay has offered or answered it last. */
+  /** The call that this leg currently belongs to. */
+  call: CallSession | undefined;
+  /** The last SDP offer or answer received from rtpengine. */
   told: string | undefined;
   isRinging = false;
   isHolding = false;
-  /** It has a re-INVITE of its own under way. */
+  /** True while this leg's own re-INVITE is in progress. */
   isChanging = false;
   isClosed = false;
 
@@ -74,12 +74,12 @@ export class Line {
     return this.#media;
   }
 
-  /** @param codecs undefined: those of the telephone */
+  /** @param codecs Defaults to the phone's codecs. */
   #newMedia(codecs: readonly Codec[] | undefined): UaMedia {
     const { telephone } = this;
     if (telephone === undefined) throw new Error('no telephone has this line');
     const { clock, rng, ticker } = this.#options;
-    const { hz, isSecure, hasToneKeys = false, firstSequence } = telephone;
+    const { hz, isSecure, hasInbandDtmf = false, firstSequence } = telephone;
     const media = new UaMedia({
       address: ADDRESS,
       codecs: codecs ?? telephone.codecs,
@@ -87,7 +87,7 @@ export class Line {
       hz,
       rtpEvery: 1,
       firstSequence,
-      hasToneKeys,
+      hasInbandDtmf,
       loseEvery: 0,
       rtcpEveryMs: 0,
       clock,
@@ -106,35 +106,35 @@ export class Line {
     Object.assign(this, { telephone, told: sdp, isRinging: true });
   }
 
-  /** @returns the answer to an offer of ours */
-  async take(sdp: string): Promise<string> {
+  /** Accepts an SDP offer and returns the answer. */
+  async acceptOffer(sdp: string): Promise<string> {
     const media = await this.open();
     this.told = sdp;
-    if (this.telephone?.isRestless === true) media.changeKey();
+    if (this.telephone?.alwaysRekeys === true) media.changeKey();
     if (!media.acceptOffer(sdp)) throw new Error(`${this.name} speaks nothing of ${sdp}`);
     return media.answer();
   }
 
-  /** @returns false: it understands nothing of what it was answered */
-  hear(sdp: string): boolean {
+  /** Applies an SDP answer. Returns false if it is unusable. */
+  acceptAnswer(sdp: string): boolean {
     this.told = sdp;
     return this.#media?.acceptAnswer(sdp) === true;
   }
 
   async answer(): Promise<void> {
-    const sdp = await this.take(this.told ?? '');
+    const sdp = await this.acceptOffer(this.told ?? '');
     this.#end(this.#announcer);
     this.isRinging = false;
     this.call?.apply({ kind: 'legAnswered', legId: this.legId, sdp });
   }
 
-  /** A carrier that lets the caller hear something before anybody answers. */
-  async soundEarly(): Promise<void> {
-    const early = { status: 183, sdp: await this.take(this.told ?? '') } as const;
+  /** Sends early media, as a carrier does before the answer. */
+  async sendEarlyMedia(): Promise<void> {
+    const early = { status: 183, sdp: await this.acceptOffer(this.told ?? '') } as const;
     this.call?.apply({ kind: 'legRinging', legId: this.legId, early });
   }
 
-  /** The same, but from a machine of its own, and who answers then does not speak this codec. */
+  /** Sends early media from a separate media server, in a codec that the answering party does not support. */
   async announce(codec: Codec): Promise<void> {
     const { telephone } = this;
     if (telephone !== undefined)
@@ -150,7 +150,7 @@ export class Line {
     this.#media?.rtp.press(key);
   }
 
-  /** What could be heard there may go on for a moment. */
+  /** Rejects the call. Its early media continues for a moment. */
   decline(status: number): void {
     this.isRinging = false;
     this.#options.clock.schedule(DECLINED_MS, () => {
@@ -159,14 +159,17 @@ export class Line {
     this.call?.apply({ kind: 'legFailed', legId: this.legId, status });
   }
 
-  /** A re-INVITE. @returns whether it was answered: somebody else may be on his way to the call (491) */
+  /**
+   * Sends a re-INVITE.
+   * @returns False if it was not accepted, for example with 491 while another leg is being bridged.
+   */
   async change({ isHolding = this.isHolding, hasNewKey = false, ...change }: Change): Promise<boolean> {
     const [former, telephone] = [this.#media, this.telephone];
     const { codecs = telephone?.codecs ?? [], isMoved = change.codecs !== undefined } = change;
     if (telephone !== undefined) this.telephone = { ...telephone, codecs };
     if (isMoved) this.#media = undefined;
     const media = await this.open();
-    if (hasNewKey || this.telephone?.isRestless === true) media.changeKey();
+    if (hasNewKey || this.telephone?.alwaysRekeys === true) media.changeKey();
     media.direction = isHolding ? 'sendonly' : 'sendrecv';
     this.isChanging = true;
     const answer = await this.call?.renew(this.legId, media.offer(), this.told ?? '');
@@ -175,16 +178,19 @@ export class Line {
       if (isMoved) this.#end(media);
       Object.assign(this, { telephone });
       this.#media = former;
-      // The stream itself goes on with the key that it had.
+      // The stream continues with its previous key.
       if (former !== undefined) former.direction = this.isHolding ? 'sendonly' : 'sendrecv';
       return false;
     }
     this.isHolding = isHolding;
     if (isMoved) this.#end(former);
-    return this.hear(answer);
+    return this.acceptAnswer(answer);
   }
 
-  /** What has come since it was asked last: `1050 Hz`, and what it did not understand. */
+  /**
+   * Describes the audio received since the previous call of this method, such as `1050 Hz`, including any rejected
+   * packets.
+   */
   heard(): string {
     const rtp = this.#media?.rtp;
     if (rtp === undefined) return 'nothing';
@@ -193,7 +199,7 @@ export class Line {
     this.#refused = refused;
     rtp.reset();
     const tones = [...new Set(heard.map(({ hz }) => `${String(hz)} Hz`))];
-    // One may have been on its way when the keys changed.
+    // Tolerate one rejected packet, which may have been in flight during a rekey.
     return (
       [...tones, ...(strange > 1 ? [`${String(strange)} strange packets`] : [])].join(' and ') || 'nothing'
     );

@@ -1,4 +1,4 @@
-/** The documents say what is there: decisions in order, links that lead somewhere, commands that exist. */
+/** Checks that the documentation matches the repository: ADR numbering, links and commands. */
 import { posix } from 'node:path';
 import type { ProjectFiles } from '../project-files.js';
 import { isCode, isMarkdown, isProductCode, placeOf, select } from './tidy-check.js';
@@ -11,7 +11,10 @@ function missingHeadings([path, text]: [string, string]): string[] {
   );
 }
 
-/** docs/adr/NNNN-title.md, numbered from 0001 without gaps, each with the three headings. */
+/**
+ * Checks that ADRs are named docs/adr/NNNN-title.md, are numbered from 0001 without gaps, and have the three required
+ * headings.
+ */
 export function findDecisionProblems(files: ProjectFiles): string[] {
   const records = select(files, (path) => /^docs\/adr\/(?!README)[^/]+$/.test(path));
   const misnamed = records.filter(([path]) => !/^docs\/adr\/\d{4}-[a-z0-9-]+\.md$/.test(path));
@@ -34,8 +37,8 @@ function exists(files: ProjectFiles, target: string): boolean {
   return files.has(target) || target === '.' || [...files.keys()].some((path) => path.startsWith(folder));
 }
 
-/** The part of a page that a link names: GitHub makes the name of a heading's text. */
-function hasPart(files: ProjectFiles, target: string, part: string | undefined): boolean {
+/** Checks that a link's fragment matches a heading, using GitHub's rules for anchor names. */
+function hasAnchor(files: ProjectFiles, target: string, part: string | undefined): boolean {
   if (part === undefined || !isMarkdown(target)) return true;
   const headings = [...(files.get(target) ?? '').matchAll(/^#+ (.*)$/gm)].map(([, text = '']) => text);
   return headings.some(
@@ -47,12 +50,12 @@ function hasPart(files: ProjectFiles, target: string, part: string | undefined):
   );
 }
 
-/** What a reader sees as an example, not as a link. */
+/** Blanks out code spans and blocks, where link syntax is only an example. */
 function withoutCode(text: string): string {
   return text.replaceAll(/^```[^]*?^```|`[^`\n]*`/gm, (code) => code.replaceAll(/[^\n]/g, ' '));
 }
 
-/** Relative links in markdown lead to a file or folder, and to a heading that is there. */
+/** Finds relative Markdown links to files, directories or headings that do not exist. */
 export function findDeadLinks(files: ProjectFiles): string[] {
   return select(files, isMarkdown).flatMap(([path, text]) =>
     [...withoutCode(text).matchAll(/\]\(<?([^)\s>]+)>?[^)]*\)|^\[[^\]]+\]:\s+(\S+)/gm)]
@@ -60,7 +63,7 @@ export function findDeadLinks(files: ProjectFiles): string[] {
       .filter(({ link }) => !/^([a-z][a-z+.-]*:|#)/i.test(link))
       .filter(({ link }) => {
         const target = linkTarget(path, link);
-        return !exists(files, target) || !hasPart(files, target, link.split('#')[1]);
+        return !exists(files, target) || !hasAnchor(files, target, link.split('#')[1]);
       })
       .map(({ link, place }) => `${place}: the link ${link} leads nowhere`),
   );
@@ -71,7 +74,10 @@ function scriptsOf(files: ProjectFiles): string[] {
   return Object.keys(manifest.scripts ?? {});
 }
 
-/** `npm run X`, `npm test` and `npm start` in documents and in what the product prints exist. */
+/**
+ * Finds `npm run X`, `npm test` and `npm start` commands in documentation and product code that package.json does not
+ * define.
+ */
 export function findUnknownCommands(files: ProjectFiles): string[] {
   const scripts = scriptsOf(files);
   return select(files, (path) => isMarkdown(path) || isProductCode(path)).flatMap(([path, text]) =>
@@ -82,7 +88,7 @@ export function findUnknownCommands(files: ProjectFiles): string[] {
   );
 }
 
-/** `node dist/X.js`: whoever moves X.ts breaks what people have been told to type. */
+/** Finds documented commands such as `node dist/X.js` whose source file X.ts has been moved or deleted. */
 export function findMissingPrograms(files: ProjectFiles): string[] {
   return select(files, (path) => isMarkdown(path) || isProductCode(path)).flatMap(([path, text]) =>
     [...text.matchAll(/\bdist\/([\w./-]+)\.js\b/g)]
@@ -91,7 +97,7 @@ export function findMissingPrograms(files: ProjectFiles): string[] {
   );
 }
 
-/** Work that is only noted needs a place where it is decided or tracked. */
+/** Finds notes about unfinished work that do not refer to an ADR or an issue. */
 export function findUntrackedNotes(files: ProjectFiles): string[] {
   return select(files, isCode).flatMap(([path, text]) =>
     [...text.matchAll(/\b(?:TO[D]O|FIX[M]E)\b.*/g)]
@@ -102,7 +108,7 @@ export function findUntrackedNotes(files: ProjectFiles): string[] {
   );
 }
 
-/** A path that exists on one developer's machine only. */
+/** Finds paths that exist only on one developer's machine. */
 export function findMachinePaths(files: ProjectFiles): string[] {
   return select(files, (path) => path !== 'package-lock.json').flatMap(([path, text]) =>
     [...text.matchAll(/(?<![\w.$}~-])\/(?:work|home|root|Users)\/[\w.-]+|\b[A-Z]:\\\\?\w/g)].map(

@@ -1,4 +1,4 @@
-/** docs/errors.md has one row for each operating error, and no other. */
+/** Checks that docs/errors.md has exactly one row for each operational error and no other rows. */
 import ts from 'typescript';
 import type { ProjectFiles } from '../project-files.js';
 import { isProductCode, select } from './tidy-check.js';

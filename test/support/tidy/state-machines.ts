@@ -1,4 +1,6 @@
-/** Every state machine is drawn where it is written, and tested for every pair of state and event. */
+/**
+ * Checks that every state machine has a diagram in its source file and a test for every combination of state and event.
+ */
 import { posix } from 'node:path';
 import type { ProjectFiles } from '../project-files.js';
 import { isProductCode, select } from './tidy-check.js';
@@ -9,8 +11,11 @@ function commentsOf(text: string): string[] {
   return [...text.matchAll(/\/\*[^]*?\*\/|(?:^[ \t]*\/\/.*\n)+/gm)].map((comment) => comment[0]);
 }
 
-/** A drawing is a comment with arrows on several lines or with boxes; one arrow in a sentence is none. */
-function hasDrawing(text: string): boolean {
+/**
+ * A diagram is a comment with arrows or box-drawing characters on at least two lines. A single arrow in a sentence does
+ * not count.
+ */
+function hasDiagram(text: string): boolean {
   return commentsOf(text).some(
     (comment) => comment.split('\n').filter((line) => ARROW_OR_BOX.test(line)).length >= 2,
   );
@@ -30,7 +35,7 @@ export function findStateMachineProblems(files: ProjectFiles): string[] {
     ([path, text]) => {
       const name = posix.basename(path, '.ts');
       return [
-        ...(hasDrawing(text) ? [] : [`${path} has no drawing of its states in a comment`]),
+        ...(hasDiagram(text) ? [] : [`${path} has no drawing of its states in a comment`]),
         ...(hasMatrixTest(files, path)
           ? []
           : [`${path} has no matrix test: a ${name}*.test.ts that imports it and names its matrix`]),

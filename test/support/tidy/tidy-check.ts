@@ -1,7 +1,7 @@
-/** What all checks of the tidy test share. */
+/** Types and helpers shared by the checks of the tidy test. */
 import type { ProjectFiles } from '../project-files.js';
 
-/** @returns one sentence per thing that is not tidy */
+/** A repository check. Returns one message per problem. */
 export type TidyCheck = (files: ProjectFiles) => string[];
 
 export const PRODUCT_FOLDERS = ['appliance', 'cluster', 'firmware-config', 'ops', 'web-admin'];
@@ -18,7 +18,7 @@ export function isMarkdown(path: string): boolean {
   return path.endsWith('.md');
 }
 
-/** Entries whose path `isWanted`, in order. */
+/** Returns the files whose path satisfies `isWanted`, in order. */
 export function select(
   files: ProjectFiles,
   isWanted: (path: string) => boolean,
@@ -26,7 +26,7 @@ export function select(
   return [...files].filter(([path]) => isWanted(path));
 }
 
-/** `path:line` of an offset in a text. */
+/** Converts an offset in a file's text to `path:line`. */
 export function placeOf(path: string, text: string, offset: number): string {
   return `${path}:${String(text.slice(0, offset).split('\n').length)}`;
 }

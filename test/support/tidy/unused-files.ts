@@ -1,16 +1,16 @@
-/** Every file is imported by another one or is a place where something begins. */
+/** Checks that every file is either imported by another file or is an entry point. */
 import { posix } from 'node:path';
 import ts from 'typescript';
 import type { ProjectFiles } from '../project-files.js';
 import { select } from './tidy-check.js';
 
-const BEGINNINGS = [
+const ENTRY_POINTS = [
   /\.test\.ts$/,
   /\.(bench|soak)\.ts$/,
   /(^|[/-])main\.m?tsx?$/,
   /\.d\.m?ts$/,
   /^test\/support\/run\.ts$/,
-  // Configuration that tools read by its name.
+  // Configuration files that tools find by name.
   /^[^/]+\.[cm]?js$/,
 ];
 
@@ -19,7 +19,7 @@ function candidatesOf(importer: string, specifier: string): string[] {
   return [path, path.replace(/\.js$/, '.ts'), path.replace(/\.mjs$/, '.mts')];
 }
 
-/** The compiler's quick look at imports does not know markup. */
+/** `ts.preProcessFile` does not understand JSX, so imports in .tsx files are matched with a regular expression. */
 const IMPORT_IN_MARKUP = /(?:from|import)\s*\(?\s*'(\.[^']+)'/g;
 
 function specifiersOf(path: string, text: string): string[] {
@@ -34,7 +34,7 @@ function importsOf([path, text]: [string, string]): string[] {
     .flatMap((specifier) => candidatesOf(path, specifier));
 }
 
-/** Files that package.json, a script or a unit of the continuous integration names by their path. */
+/** Returns true if package.json or a CI file refers to the file by path. */
 function namedInScripts(files: ProjectFiles, path: string): boolean {
   const compiled = path.replace(/\.ts$/, '.js');
   const scripts = select(files, (other) => other === 'package.json' || other.startsWith('.ci/'));
@@ -46,7 +46,7 @@ export function findUnusedFiles(files: ProjectFiles): string[] {
   const imported = new Set(code.flatMap(importsOf));
   return code
     .map(([path]) => path)
-    .filter((path) => !imported.has(path) && !BEGINNINGS.some((pattern) => pattern.test(path)))
+    .filter((path) => !imported.has(path) && !ENTRY_POINTS.some((pattern) => pattern.test(path)))
     .filter((path) => !namedInScripts(files, path))
     .map((path) => `${path} is imported by nothing and is no test, main or script`);
 }

@@ -1,4 +1,4 @@
-/** The bench command as a process: exit codes, what it prints where, how it stops. */
+/** Tests the bench command as a process: exit codes, output streams and shutdown. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import {
   copyFileSync,
@@ -16,7 +16,10 @@ import { assert, spec, type TestContext } from '../../support/spec.js';
 
 const COMPILED = fileURLToPath(new URL('../../bench/', import.meta.url));
 
-/** A copy of the compiled frame with benches of its own. @param programs `bench/x.bench.js` -> code */
+/**
+ * Creates a copy of the compiled bench framework with custom benchmarks.
+ * @param programs Source code by path, such as `bench/x.bench.js`.
+ */
 function makeBenches(t: TestContext, programs: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'wardline-bench-'));
   t.defer(() => {
@@ -63,12 +66,12 @@ const GOOD = `export const name = 'good'; ${METRICS}
   export async function run({ trials, add, say }) {
     say('begins'); for (let n = 1; n <= trials; n += 1) add('startMs', n); setInterval(() => {}, 1000); }`;
 
-spec('the bench command', { deadlineMs: 30_000 }, (it, before) => {
+spec('bench command', { deadlineMs: 30_000 }, (it, before) => {
   before((t) => {
     if (!existsSync(join(COMPILED, 'frame.js'))) t.skip('runs from the compiled tree only');
   });
 
-  it('ends with one JSON object on the last line, and ends although something is left open', async (t) => {
+  it('prints one JSON object on the last line and exits despite open handles', async (t) => {
     const main = makeBenches(t, { 'bench/good.bench.js': GOOD });
     const end = await runCommand(t, main, ['good', '--trials', '2', '--quick', '--json']);
     assert.is(end.exitCode, 0, end.stderr);
@@ -86,7 +89,7 @@ spec('the bench command', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(end.stdout, /startMs +20 +1 +10 +19 +20 +20 +ms/);
   });
 
-  it('ends with 1 when a metric has no sample or the bench throws', async (t) => {
+  it('exits with 1 when a metric has no sample or the benchmark throws', async (t) => {
     const main = makeBenches(t, {
       'bench/empty.bench.js': `export const name = 'empty'; ${METRICS} export async function run() {}`,
       'soak/bad.soak.js': `export const name = 'bad'; ${METRICS}
@@ -100,19 +103,19 @@ spec('the bench command', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(bad.stderr, 'bar broken');
   });
 
-  it('lists what there is for an unknown name, and ends with 2', async (t) => {
+  it('lists the available benchmarks and exits with 2 for an unknown name', async (t) => {
     const end = await runCommand(t, makeBenches(t, { 'bench/good.bench.js': GOOD }), ['lab']);
     assert.is(end.exitCode, 2);
     assert.match(end.stderr, /there is no bench "lab"; there are: good/);
   });
 
-  it('refuses a module that is no bench, or has another name than its file', async (t) => {
+  it('rejects a module that is not a benchmark or whose name differs from its file', async (t) => {
     const main = makeBenches(t, { 'bench/good.bench.js': METRICS, 'bench/other.bench.js': GOOD });
     assert.match((await runCommand(t, main, ['good'])).stderr, 'does not export name, metrics and run');
     assert.match((await runCommand(t, main, ['other'])).stderr, 'has the name "good"');
   });
 
-  it('lets the bench clean up on Ctrl-C and ends with 130', async (t) => {
+  it('lets the benchmark clean up on Ctrl-C and exits with 130', async (t) => {
     const main = makeBenches(t, {
       'bench/long.bench.js': `export const name = 'long'; ${METRICS}
         export function run({ signal, say, add }) { add('startMs', 1); say('ready');

@@ -1,5 +1,5 @@
-/** Percentiles are nearest-rank; a figure is always a value that was measured. */
-import { figureOf, nearestRank, SampleBook } from '../../bench/figures.js';
+/** Percentiles are nearest-rank, so every figure is a measured value. */
+import { figureOf, nearestRank, SampleCollector } from '../../bench/figures.js';
 import { assert, spec } from '../../support/spec.js';
 
 function upTo(n: number): number[] {
@@ -13,16 +13,16 @@ function byDefinition(sorted: readonly number[], percent: number): number | unde
   );
 }
 
-spec('figures', (it) => {
-  it('of one sample are that sample', () => {
+spec('benchmark figures', (it) => {
+  it('all equal the sample when there is only one', () => {
     assert.equal(figureOf('ms', [7]), { unit: 'ms', n: 1, min: 7, median: 7, p95: 7, p99: 7, max: 7 });
   });
 
-  it('of two samples have the lower one as median', () => {
+  it('use the lower of two samples as the median', () => {
     assert.equal(figureOf('ms', [9, 4]), { unit: 'ms', n: 2, min: 4, median: 4, p95: 9, p99: 9, max: 9 });
   });
 
-  it('of twenty samples have the 19th as p95 and the 20th as p99', () => {
+  it('use the 19th of twenty samples as p95 and the 20th as p99', () => {
     assert.equal(figureOf('ms', upTo(20)), {
       unit: 'ms',
       n: 20,
@@ -34,16 +34,16 @@ spec('figures', (it) => {
     });
   });
 
-  it('of nineteen samples have the maximum as p95', () => {
+  it('use the maximum of nineteen samples as p95', () => {
     assert.is(figureOf('ms', upTo(19)).p95, 19);
   });
 
-  it('of a hundred and one samples round the rank up', () => {
+  it('round the rank up for 101 samples', () => {
     const { median, p95, p99, max } = figureOf('ms', upTo(101));
     assert.equal([median, p95, p99, max], [51, 96, 100, 101]);
   });
 
-  it('agree with the definition for any samples', (t) => {
+  it('match the definition for random samples', (t) => {
     for (let round = 0; round < 200; round += 1) {
       const samples = Array.from({ length: t.rng.integer(1, 60) }, () => t.rng.integer(0, 40));
       const sorted = samples.toSorted((a, b) => a - b);
@@ -54,11 +54,11 @@ spec('figures', (it) => {
     }
   });
 
-  it('sort numbers as numbers', () => {
+  it('sort samples numerically', () => {
     assert.is(figureOf('ms', [10, 9, 100]).max, 100);
   });
 
-  it('exist for no empty list and no senseless percentile', () => {
+  it('throw for an empty list or an invalid percentile', () => {
     assert.throws(() => nearestRank([], 50), /no samples/);
     assert.throws(() => nearestRank([1], 0), RangeError);
     assert.throws(() => nearestRank([1], NaN), RangeError);
@@ -66,23 +66,23 @@ spec('figures', (it) => {
   });
 });
 
-spec('the samples of a run', (it) => {
+spec('benchmark samples', (it) => {
   const metrics = { startMs: { unit: 'ms', help: 'a' }, rate: { unit: '1/s', help: 'b' } };
 
-  it('are refused for an undeclared metric and for what is no number', () => {
-    const book = new SampleBook(metrics);
+  it('are rejected for an undeclared metric or a NaN value', () => {
+    const recorder = new SampleCollector(metrics);
     assert.throws(() => {
-      book.add('stopMs', 1);
+      recorder.add('stopMs', 1);
     }, /"stopMs" is not declared/);
     assert.throws(() => {
-      book.add('rate', NaN);
+      recorder.add('rate', NaN);
     }, /a sample of "rate" is NaN/);
   });
 
-  it('are reported by metric, and missing ones are named', () => {
-    const book = new SampleBook(metrics);
-    book.add('startMs', 5);
-    assert.equal(Object.keys(book.figures()), ['startMs']);
-    assert.equal(book.missing(), ['rate']);
+  it('are reported by metric, and metrics without samples are listed', () => {
+    const recorder = new SampleCollector(metrics);
+    recorder.add('startMs', 5);
+    assert.equal(Object.keys(recorder.figures()), ['startMs']);
+    assert.equal(recorder.missing(), ['rate']);
   });
 });

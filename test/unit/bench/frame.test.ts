@@ -1,4 +1,4 @@
-/** The bench frame: what a bench is given, how its time ends, and when its result is no result. */
+/** Tests the bench framework: the context that a benchmark receives, its deadlines, and when a run counts as failed. */
 import { BenchUsageError, parseBenchArguments } from '../../bench/bench-arguments.js';
 import {
   planBench,
@@ -33,39 +33,39 @@ function untilAborted(signal: AbortSignal): Promise<never> {
   });
 }
 
-spec('the arguments of a bench', (it) => {
-  it('are a name and options', () => {
+spec('benchmark arguments', (it) => {
+  it('are parsed into a name and options', () => {
     const given = parseBenchArguments(['lab', '--trials', '7', '--quick', '--json']);
     assert.equal(given, { kind: 'bench', name: 'lab', trials: 7, quick: true, json: true });
     assert.is(parseBenchArguments(['--soak', 'lab']).kind, 'soak');
     assert.is(parseBenchArguments([]).name, undefined);
   });
 
-  it('are refused when they make no sense', () => {
+  it('are rejected when invalid', () => {
     assert.throws(() => parseBenchArguments(['lab', '--trails', '7']), BenchUsageError);
     assert.throws(() => parseBenchArguments(['lab', '--trials', '0']), /--trials needs a whole number/);
     assert.throws(() => parseBenchArguments(['lab', 'calls']), /one name, not 2/);
   });
 });
 
-spec('the plan of a bench', (it) => {
+spec('benchmark plan', (it) => {
   const bench = benchWith(async () => {}, { trials: { full: 50, quick: 4 } });
 
-  it('takes the trials from the argument, else from the bench', () => {
+  it('takes the trial count from the argument, otherwise from the benchmark', () => {
     const request = { kind: 'bench', trials: undefined, quick: false } as const;
     assert.is(planBench(bench, request).trials, 50);
     assert.is(planBench(bench, { ...request, quick: true }).trials, 4);
     assert.is(planBench(bench, { ...request, trials: 9 }).trials, 9);
   });
 
-  it('gives up within the promise of --quick, however long the bench would like', () => {
+  it("keeps to the --quick time limit regardless of the benchmark's deadline", () => {
     const long = benchWith(async () => {}, { deadlineMs: 9_000_000 });
     const plan = planBench(long, { kind: 'soak', trials: undefined, quick: true });
     assert.ok(plan.giveUpAtMs < QUICK_MS);
     assert.ok(plan.abortAtMs < plan.giveUpAtMs);
   });
 
-  it('gives a soak more time than a bench', () => {
+  it('gives a soak test more time than a benchmark', () => {
     const request = { trials: undefined, quick: false } as const;
     const plain = benchWith(async () => {});
     assert.ok(
@@ -75,8 +75,8 @@ spec('the plan of a bench', (it) => {
   });
 });
 
-spec('a run', (it) => {
-  it('gives the bench its trials and reports its samples', async () => {
+spec('benchmark run', (it) => {
+  it('passes the trial count to the benchmark and reports its samples', async () => {
     const bench = benchWith(async ({ trials, add }) => {
       for (let trial = 1; trial <= trials; trial += 1) add('startMs', trial);
     });
@@ -85,7 +85,7 @@ spec('a run', (it) => {
     assert.equal([end.figures['startMs']?.n, end.figures['startMs']?.max], [3, 3]);
   });
 
-  it('says when it is quick', async () => {
+  it('announces quick mode', async () => {
     const said: string[] = [];
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
@@ -103,7 +103,7 @@ spec('a run', (it) => {
     assert.equal(end.problems, ['no sample for the declared metric "startMs"']);
   });
 
-  it('fails with the error of the bench, and keeps the samples it has', async () => {
+  it("fails with the benchmark's error and keeps the samples so far", async () => {
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
       throw new Error('node b never came back');
@@ -113,7 +113,7 @@ spec('a run', (it) => {
     assert.is(end.figures['startMs']?.n, 1);
   });
 
-  it('aborts the signal when the time is up, and then fewer trials are a result', async () => {
+  it('aborts the signal at the deadline and accepts fewer trials', async () => {
     const said: string[] = [];
     const bench = benchWith(async ({ add, signal, remainingMs }) => {
       add('startMs', remainingMs());
@@ -126,7 +126,7 @@ spec('a run', (it) => {
     assert.match(said.join(), 'fewer trials');
   });
 
-  it('gives up a bench that does not return', async () => {
+  it('abandons a benchmark that does not return', async () => {
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
       await new Promise(() => {});
@@ -135,7 +135,7 @@ spec('a run', (it) => {
     assert.match(end.problems.join(), 'did not return after its time was up');
   });
 
-  it('is no result when it was stopped', async () => {
+  it('fails when it is stopped', async () => {
     const stop = new AbortController();
     const bench = benchWith(async ({ add, signal }) => {
       add('startMs', 1);
@@ -147,8 +147,8 @@ spec('a run', (it) => {
   });
 });
 
-spec('a run that is stopped', (it) => {
-  it('is given up when the bench does not react, long before its own deadline', async () => {
+spec('stopped benchmark run', (it) => {
+  it('is abandoned long before its deadline when the benchmark does not react', async () => {
     const stop = new AbortController();
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
@@ -161,16 +161,16 @@ spec('a run that is stopped', (it) => {
   });
 });
 
-spec('the report of a bench', (it) => {
+spec('benchmark report', (it) => {
   const figures = { startMs: { unit: 'ms', n: 2, min: 4, median: 4, p95: 900, p99: 900, max: 900 } };
 
-  it('is one object on one line', () => {
+  it('is one JSON object on one line', () => {
     const line = jsonLine('lab', true, figures);
     assert.not.match(line, '\n');
     assert.equal(JSON.parse(line), { name: 'lab', quick: true, figures });
   });
 
-  it('is a table with the meaning of each metric', () => {
+  it('is a table with a description of each metric', () => {
     const lines = tableLines(figures, { startMs: { unit: 'ms', help: 'from the command to ready' } });
     assert.equal(lines, [
       'metric   n  min  median  p95  p99  max  unit',

@@ -1,4 +1,4 @@
-/** The documents that docs/installation.md shows, as somebody fills them in. */
+/** Validates the sample configs in docs/installation.md, filled in as an installer would. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decideDispatchProblems } from '../../../firmware-config/preflight/decide-dispatch-problems.js';
@@ -15,8 +15,8 @@ const page = readFileSync(join(projectRoot, 'docs/installation.md'), 'utf8');
 const samples = [...page.matchAll(/```json\n([^]*?)```/g)].map(([, json = '']) => json);
 const [site = '', node = '', routing = '', telephony = ''] = samples;
 
-spec('the samples of the installation', (it) => {
-  it('are accepted once their secrets are filled in, and leave no department to one node', () => {
+spec('installation samples', (it) => {
+  it('are accepted once their secrets are filled in, with no one-sided department', () => {
     const { sha256, md5 } = makeHa1('8001', 'wardline.hospital.example', 'secret');
     const filled = telephony
       .replace('"SECRET"', `"${'5'.repeat(64)}"`)
@@ -29,7 +29,7 @@ spec('the samples of the installation', (it) => {
     assert.is(parseNode(JSON.parse(node)).nodeId, 'a');
   });
 
-  it('are refused as they stand, because everybody knows what stands there', () => {
+  it('are rejected while they contain the placeholder secrets', () => {
     const context = { site: parseSite(JSON.parse(site)), routing: parseRouting(JSON.parse(routing)) };
     assert.throws(() => parseTelephony(JSON.parse(telephony), context), /sharedSecret/);
   });

@@ -13,25 +13,25 @@ const TEXT = `PING 10.77.0.11 (10.77.0.11) 56(84) bytes of data.
 `;
 
 spec('ping-watch', (it) => {
-  it('replies and second answers are counted', () => {
+  it('counts replies, duplicates and losses', () => {
     const report = parsePing(TEXT);
     assert.is(report.repliesMs.length, 5);
     assert.is(report.duplicates, 1);
-    assert.is(report.lost, 76, 'the last question was under way');
-    assert.ok(Number.isNaN(parsePing('').lost), 'a ping that heard nothing knows nothing');
+    assert.is(report.lost, 76, 'the last request was still in flight');
+    assert.ok(Number.isNaN(parsePing('').lost), 'loss is unknown without any ping output');
   });
 
-  it('the longest silence is that of the time that is looked at', () => {
+  it('finds the longest silence within the given interval', () => {
     const report = parsePing(TEXT);
     assert.is(Math.round(longestSilenceMs(report, 100_000, 100_050)), 100);
     assert.is(Math.round(longestSilenceMs(report, 100_000, 100_500)), 300);
   });
 
-  it('an address that falls silent and stays so is silent until the end', () => {
+  it('counts a final silence up to the end of the interval', () => {
     assert.is(Math.round(longestSilenceMs(parsePing(TEXT), 100_000, 102_405.5)), 2000);
   });
 
-  it('an address that never answers again is no short silence', () => {
+  it('throws if the address never replies again', () => {
     const report = parsePing(TEXT);
     assert.throws(() => longestSilenceMs(report, 100_500, 101_000), /no reply/);
     assert.throws(() => longestSilenceMs(parsePing(''), 0, 1), /no reply/);

@@ -1,6 +1,6 @@
 /**
- * The test of the tests: every situation in which a suite could pass without having tested anything, each in a
- * child process as a real test file. The first group are those of raw uvu.
+ * Tests the test framework itself: every way in which a suite could pass without testing anything. Each scenario runs
+ * as a real test file in a child process. The first group covers the pitfalls of raw uvu.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,7 +23,10 @@ function wrapperUrl(): string {
   return pathToFileURL(existsSync(compiled) ? compiled : compiled.replace(/\.js$/, '.ts')).href;
 }
 
-/** Runs `code` as a test file. @param code sees spec, assert and the imports it makes itself */
+/**
+ * Runs `code` as a test file.
+ * @param code Has access to `spec`, `assert` and its own imports.
+ */
 async function runTestFile(
   t: TestContext,
   { code, slowness = '1' }: Pick<Scenario, 'code' | 'slowness'>,
@@ -61,7 +64,7 @@ async function runTestFile(
 interface Expected {
   readonly exitCode: 0 | 1;
   readonly counts: readonly [passed: number, failed: number, skipped: number];
-  /** Status and suite, name and text of cases that the result must hold. */
+  /** Patterns that cases in the result must match, as `status suite: name: text`. */
   readonly cases?: readonly RegExp[];
   readonly output?: RegExp;
 }
@@ -88,7 +91,7 @@ interface Scenario extends Expected {
   readonly slowness?: string;
 }
 
-/** What the test "draws" of the spec "s" draws with the seed that every child is given. */
+/** The number that test "draws" of spec "s" draws with the seed given to every child. */
 const KNOWN_NUMBER = seededRng('a-known-seed/s/draws').integer(0, 2 ** 32 - 1);
 
 const RAW_UVU_TRAPS: readonly Scenario[] = [
@@ -325,13 +328,13 @@ function defineAll(scenarios: readonly Scenario[], it: Define): void {
   }
 }
 
-spec('the traps of raw uvu', (it) => {
+spec('pitfalls of raw uvu', (it) => {
   defineAll(RAW_UVU_TRAPS, it);
 });
 spec('tests that test nothing', (it) => {
   defineAll(EMPTINESS, it);
 });
-spec('endings', (it) => {
+spec('abnormal endings', (it) => {
   defineAll(ENDINGS, it);
 
   it('SIGTERM runs the clean-ups of the running test and fails the rest', async (t) => {
@@ -352,6 +355,6 @@ spec('endings', (it) => {
     });
   });
 });
-spec('good files', (it) => {
+spec('valid test files', (it) => {
   defineAll(GOOD, it);
 });

@@ -1,30 +1,30 @@
-/** test/support/wait.ts: what a wait says when it fails is what a person debugs with. */
+/** Tests test/support/wait.ts, whose failure messages are what a developer debugs with. */
 import { assert, assertRejects, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
 const QUICK = { deadlineMs: 60, intervalMs: 5 };
 
-spec('waiting', (it) => {
-  it('returns what the probe returns as soon as that is true', async () => {
-    let looks = 0;
-    const value = await waitFor('three looks', () => (++looks === 3 ? 'here' : undefined), QUICK);
+spec('waitFor', (it) => {
+  it("returns the probe's result as soon as it is truthy", async () => {
+    let polls = 0;
+    const value = await waitFor('three looks', () => (++polls === 3 ? 'here' : undefined), QUICK);
     assert.is(value, 'here');
-    assert.is(looks, 3);
+    assert.is(polls, 3);
   });
 
-  it('says at the deadline what was waited for and which value was last seen', async () => {
+  it('reports the condition and the last value seen at the deadline', async () => {
     const work = waitFor('two nodes', () => notYet({ nodes: ['a'] }), QUICK);
     await assertRejects(work, /waited for: two nodes; .* within 60 ms .*last seen: \{ nodes: \[ 'a' \] \}/);
   });
 
-  it('says a falsy value, too', async () => {
+  it('reports a falsy last value', async () => {
     await assertRejects(
       waitFor('a leader', () => null, QUICK),
       /last seen: null/,
     );
   });
 
-  it('takes an error of the probe as "not yet" and keeps the last one as the cause', async () => {
+  it('treats a probe error as "not yet" and keeps the last one as the cause', async () => {
     const refused = new Error('connection refused');
     const work = waitFor(
       'an answer',
@@ -37,9 +37,9 @@ spec('waiting', (it) => {
     assert.is((error as Error).cause, refused);
   });
 
-  it('ends at the deadline although the probe never returns, and keeps what was seen before', async () => {
-    let looks = 0;
-    const probe = (): Promise<boolean> | boolean => (++looks === 1 ? false : new Promise(() => undefined));
+  it('times out even if the probe never returns, and reports the previous value', async () => {
+    let polls = 0;
+    const probe = (): Promise<boolean> | boolean => (++polls === 1 ? false : new Promise(() => undefined));
     await assertRejects(
       waitFor('an answer', probe, QUICK),
       /last seen: false, and then the probe did not return/,

@@ -1,4 +1,4 @@
-/** Which HTTP status an error has: programs wait and ask again after some of them, and tell a person of others. */
+/** Tests the HTTP status of errors. API clients retry after some statuses and report others to a user. */
 import { applianceErrors } from '../../../appliance/call-control/errors.js';
 import { baseErrors } from '../../../cluster/base/base-errors.js';
 import type { ErrorFactory } from '../../../cluster/base/errors.js';
@@ -7,8 +7,11 @@ import { configErrors } from '../../../firmware-config/errors.js';
 import { HTTP_STATUS, panelErrors } from '../../../web-admin/errors.js';
 import { assert, spec } from '../../support/spec.js';
 
-/** Something is away, or has failed: 503. What others do at the same time is a conflict, and stands in HTTP_STATUS. */
-const AWAY = [
+/**
+ * Retryable errors that mean a dependency is unavailable or has failed, and so map to 503. Concurrent-change errors are
+ * conflicts and are listed in `HTTP_STATUS`.
+ */
+const UNAVAILABLE_CODES = [
   'LIVE_STATE_AWAY',
   'NODE_MOVE_FAILED',
   'NODE_RESTART_FAILED',
@@ -25,11 +28,11 @@ const AWAY = [
   'STORE_NO_TABLES',
 ];
 
-/** Whatever detail a text names. */
+/** Supplies a value for any detail that an error message uses. */
 const DETAILS = new Proxy({}, { getOwnPropertyDescriptor: () => ({ value: '', configurable: true }) });
 
-spec('errors that may be over soon', (it) => {
-  it('say that the service is away only when it is', () => {
+spec('retryable errors', (it) => {
+  it('map to 503 only when a service is unavailable', () => {
     const catalogues: readonly Readonly<Record<string, ErrorFactory>>[] = [
       panelErrors,
       clusterErrors,
@@ -40,6 +43,6 @@ spec('errors that may be over soon', (it) => {
     const others = catalogues
       .flatMap((catalogue) => Object.values(catalogue).map((make) => make(DETAILS)))
       .filter(({ code, retryable }) => retryable && HTTP_STATUS[code] === undefined);
-    assert.equal(others.map(({ code }) => code).sort(), AWAY);
+    assert.equal(others.map(({ code }) => code).sort(), UNAVAILABLE_CODES);
   });
 });

@@ -1,4 +1,4 @@
-/** As much of a browser as the page's script uses: elements with text, and fetch. It runs the script as it is sent. */
+/** A minimal browser for the status page: text elements and `fetch`. It runs the page's script exactly as served. */
 import { createContext, runInContext } from 'node:vm';
 
 export class FakeElement {
@@ -27,11 +27,11 @@ export class FakeElement {
 
 export interface FakeBrowser {
   element(id: string): FakeElement;
-  /** Runs what the page has scheduled, against what the server now answers. */
+  /** Runs the page's scheduled refresh against the server's current response. */
   refresh(): Promise<void>;
 }
 
-/** The text between the script tags whose start matches. */
+/** Returns the content of the script element whose opening tag matches `opening`. */
 export function scriptOf(html: string, opening: RegExp): string {
   const start = opening.exec(html);
   if (start === null) throw new Error(`no ${String(opening)} in the page`);
@@ -39,7 +39,10 @@ export function scriptOf(html: string, opening: RegExp): string {
   return html.slice(from, html.indexOf('</script>', from));
 }
 
-/** @param answer what /api/status answers now; undefined for a lost connection */
+/**
+ * Loads the page and runs its script.
+ * @param answer Returns the current response of /api/status, or undefined to simulate a lost connection.
+ */
 export function openPage(html: string, answer: () => unknown): FakeBrowser {
   const elements = new Map<string, FakeElement>();
   const element = (id: string): FakeElement => {

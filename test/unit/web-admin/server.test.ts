@@ -11,8 +11,8 @@ function nonceIn(policy: unknown, directive: string): string | undefined {
   return new RegExp(`${directive} 'self' 'nonce-([^']+)'`).exec(String(policy))?.[1];
 }
 
-spec('the panel over HTTP', (it) => {
-  it('answers / with a page whose policy allows its own script and style and nothing else', async () => {
+spec('panel HTTP server', (it) => {
+  it('serves / with a content security policy that allows only its own scripts and styles', async () => {
     const { server } = await openPanel();
     const answer = await server.inject('/');
     const policy = answer.headers['content-security-policy'];
@@ -21,13 +21,13 @@ spec('the panel over HTTP', (it) => {
     assert.match(String(answer.headers['content-type']), /^text\/html; charset=utf-8/);
     assert.match(String(policy), /^default-src 'none'; ?script-src 'self' 'nonce-/);
     assert.not.match(String(policy), /unsafe/);
-    assert.match(nonce ?? '', /^[0-9a-f]{32}$/, 'of 128 bits');
+    assert.match(nonce ?? '', /^[0-9a-f]{32}$/, 'the nonce has 128 bits');
     assert.is(nonceIn(policy, 'style-src'), nonce);
     const nonces = [...answer.body.matchAll(/nonce="([^"]+)"/g)].map((match) => match[1]);
     assert.equal(nonces, [nonce, nonce]);
   });
 
-  it('uses another nonce for each answer', async () => {
+  it('uses a new nonce for each response', async () => {
     const { server } = await openPanel();
     const [first, second] = [await server.inject('/'), await server.inject('/')];
     const nonceOf = (answer: typeof first): string | undefined =>
@@ -35,7 +35,7 @@ spec('the panel over HTTP', (it) => {
     assert.is.not(nonceOf(first), nonceOf(second));
   });
 
-  it('answers /api/status with the state of the node as JSON', async () => {
+  it('returns the node state as JSON at /api/status', async () => {
     const answer = await (await openPanel()).server.inject('/api/status');
     const body = answer.json<{ node: unknown; time: string; light: string; report: { daemons: unknown } }>();
     assert.is(answer.statusCode, 200);
@@ -44,7 +44,7 @@ spec('the panel over HTTP', (it) => {
     assert.equal(body.report.daemons, [{ name: 'keepalived', state: 'Up' }]);
   });
 
-  it('answers /healthz without looking at the report', async () => {
+  it('serves /healthz without reading the node report', async () => {
     const { server } = await openPanel({
       status: { read: () => Promise.reject(new Error('must not be asked')) },
     });
@@ -53,7 +53,7 @@ spec('the panel over HTTP', (it) => {
     assert.equal(answer.json(), { ok: true, node: 'a' });
   });
 
-  it('answers what it does not know with 404, a code and the next step', async () => {
+  it('returns 404 with an error code and an action for unknown routes', async () => {
     const { server } = await openPanel();
     for (const [method, url] of [
       ['GET', '/nothing'],
@@ -68,7 +68,7 @@ spec('the panel over HTTP', (it) => {
     }
   });
 
-  it('answers a request that is no good with 4xx as JSON', async () => {
+  it('returns a JSON 4xx error for malformed requests', async () => {
     const { server } = await openPanel();
     const bad = await server.inject({ url: '/%zz' });
     const large = await server.inject({ method: 'POST', url: '/', payload: { x: 'x'.repeat(600_000) } });
@@ -77,13 +77,13 @@ spec('the panel over HTTP', (it) => {
     assert.ok([404, 413].includes(large.statusCode));
   });
 
-  it('says to whom nobody is known how to say who he is, by a way for which no browser opens a window', async () => {
+  it('challenges unauthenticated clients with the Bearer scheme, which opens no browser dialog', async () => {
     const { server } = await openPanel();
     const { statusCode, headers } = await server.inject('/api/live');
     assert.equal([statusCode, headers['www-authenticate']], [401, 'Bearer realm="Wardline"']);
   });
 
-  it('answers its own failure with a reference that is in the log, and no more', async () => {
+  it('reports an internal error only by a reference to the log', async () => {
     const { server, logged } = await openPanel({
       status: { read: () => Promise.reject(new Error('secret detail')) },
     });
@@ -96,7 +96,7 @@ spec('the panel over HTTP', (it) => {
     assert.ok(logged.some((line) => line.includes('secret detail') && line.includes(reference)));
   });
 
-  it('sends its security headers with every answer, also with errors', async () => {
+  it('sends security headers with every response, including errors', async () => {
     const { server } = await openPanel();
     for (const url of ['/', '/api/status', '/healthz', '/nothing', '/%zz']) {
       const { headers } = await server.inject(url);
@@ -108,7 +108,7 @@ spec('the panel over HTTP', (it) => {
     }
   });
 
-  it('counts each request of an address, also those that it refuses', async () => {
+  it("counts rejected requests towards the client's rate limit", async () => {
     const { server } = await openPanel();
     const leftAfter = async (url: string): Promise<readonly [status: number, left: number]> => {
       const { statusCode, headers } = await server.inject(url);
@@ -120,13 +120,13 @@ spec('the panel over HTTP', (it) => {
     assert.equal(await leftAfter('/healthz'), [200, most - 3]);
   });
 
-  it('writes no line to the log for the requests of open pages', async () => {
+  it('does not log polling requests', async () => {
     const { server, logged } = await openPanel();
     await server.inject('/api/status');
     assert.equal(logged, []);
   });
 
-  it('knows the address on which it was asked', async (t) => {
+  it('knows the local address on which a request arrived', async (t) => {
     const { server } = await openPanel();
     t.defer(() => server.close());
     await server.listen({ host: '127.0.0.1', port: 0 });
@@ -137,7 +137,7 @@ spec('the panel over HTTP', (it) => {
     assert.is(home, 'a');
   });
 
-  it('speaks TLS 1.2 or later, whatever a browser asks for', async (t) => {
+  it('accepts only TLS 1.2 or later', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-tls-'));
     t.defer(() => rm(folder, { recursive: true }));
     const { key, certificate } = makeLoopbackCertificate(folder);
@@ -148,7 +148,7 @@ spec('the panel over HTTP', (it) => {
     const { port } = server.server.address() as AddressInfo;
     const speak = (version: SecureVersion): Promise<string | null> =>
       new Promise((resolve) => {
-        // The client itself would refuse to speak it otherwise.
+        // Without this cipher setting the client itself would refuse old TLS versions.
         const old = { minVersion: version, maxVersion: version, ciphers: 'DEFAULT@SECLEVEL=0' };
         const socket = connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false, ...old });
         socket.on('secureConnect', () => {
@@ -163,7 +163,7 @@ spec('the panel over HTTP', (it) => {
     assert.match((await speak('TLSv1.1')) ?? '', /PROTOCOL_VERSION/);
   });
 
-  it('closes at once although somebody has sent half a request', async (t) => {
+  it('closes immediately even with a partial request in progress', async (t) => {
     const { server } = await openPanel();
     await server.listen({ host: '127.0.0.1', port: 0 });
     const { port } = server.server.address() as AddressInfo;

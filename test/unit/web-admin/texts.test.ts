@@ -1,4 +1,4 @@
-/** What the machine calls by a stable word has a text for people, in both languages. */
+/** Checks that every machine-readable code has UI text in both languages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applianceErrors } from '../../../appliance/call-control/errors.js';
@@ -13,11 +13,11 @@ import { assert, spec } from '../../support/spec.js';
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
 const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/ui/texts-${language}.ts`));
 
-/** Said where a program is started, or kept inside of it: nobody at a page meets them. */
+/** Error codes that occur only at start-up or internally and never reach a page. */
 const NOT_AT_A_PAGE =
   /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|FORGETS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
 
-/** Words of the first union behind `start`, up to the next semicolon. */
+/** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {
   const text = read(path);
   const from = text.indexOf(start);
@@ -32,8 +32,8 @@ function hasTexts(prefix: string, words: readonly string[]): void {
   assert.equal(missing, []);
 }
 
-spec('the words of the machine', (it) => {
-  it('have texts: steps and ends of a call, alarms', () => {
+spec('UI text', (it) => {
+  it('exists for call steps, end reasons and alarms', () => {
     hasTexts(
       'step',
       wordsOf('appliance/call-control/calls/model/call-types.ts', 'export interface CallStep {'),
@@ -42,21 +42,21 @@ spec('the words of the machine', (it) => {
     hasTexts('alarm', wordsOf('web-admin/site-state/decide-alarms.ts', 'export type AlarmCode ='));
   });
 
-  it('have texts: every error that the panel can answer with', () => {
+  it('exists for every error that the panel can return', () => {
     const catalogues = [panelErrors, clusterErrors, applianceErrors, configErrors, baseErrors];
     const codes = catalogues.flatMap((catalogue) => Object.keys(catalogue));
-    // Of a recording; and of whatever goes wrong inside another process (local-rpc.ts).
+    // Also a recording upload error, and the code for unexpected failures in another process (local-rpc.ts).
     hasTexts('error', [...codes.filter((code) => !NOT_AT_A_PAGE.test(code)), 'PROMPT_BAD_WAV', 'INTERNAL']);
   });
 
-  it('have texts: what two persons decide on', () => {
+  it('exists for every approval action', () => {
     const missing = APPROVAL_KINDS.filter(
       (kind) => !TEXTS.every((text) => text.includes(`'approvalAction.${kind}':`)),
     );
     assert.equal(missing, []);
   });
 
-  it('have texts: what people do at the panel', () => {
+  it('exists for every audit action', () => {
     const files = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
       .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
       .map((path) => `web-admin/${path}`);

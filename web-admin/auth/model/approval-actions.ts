@@ -1,29 +1,32 @@
 /**
- * What two persons decide together. A later part adds its action here, and its sentence to the texts of the pages
- * (`approvalAction.<kind>`); asking, telling, deciding, expiry and audit are the same for all. Pure.
+ * The actions that need two-person approval. To add one, define it here and add its text (`approvalAction.<kind>`) to
+ * the pages. Requests, notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
-import { RUNS_SITE } from './roles.js';
+import { OPERATOR_ROLES } from './roles.js';
 
-/** By which an action is carried out. */
-export interface ApprovalHands {
+/** The operations available to an approved action. */
+export interface ApprovalContext {
   readonly isNode: (nodeId: string) => boolean;
-  /** Of the node service. Rejects when it is not done. */
-  readonly orderNode: (nodeId: string, method: string) => Promise<unknown>;
+  /** Sends a command to a node's node service. Rejects if the command fails. */
+  readonly commandNode: (nodeId: string, method: string) => Promise<unknown>;
 }
 
 export interface ApprovalAction {
   readonly asks: readonly Role[];
-  /** Whoever has asked cannot, whatever his roles are. */
+  /** Roles that may approve. The requester never may, regardless of role. */
   readonly approves: readonly Role[];
-  /** What `subject` is the id of; absent: it says in words what shall be done. */
+  /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
   readonly about?: 'node';
-  /** As the record keeps it; pages say it in the language of whoever reads. */
+  /** The description stored in the record. The pages show a translated text instead. */
   readonly sentence: (subject: string) => string;
-  /** Asked before the request is taken. */
-  readonly isKnown?: (subject: string, hands: ApprovalHands) => boolean;
-  /** Absent: people do it, and the approval is what they show. Rejects when it is not done: then it can be approved again. */
-  readonly carryOut?: (subject: string, hands: ApprovalHands) => Promise<unknown>;
+  /** Validates the subject before the request is accepted. */
+  readonly isKnown?: (subject: string, context: ApprovalContext) => boolean;
+  /**
+   * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
+   * by hand and the approval is their authorisation.
+   */
+  readonly carryOut?: (subject: string, context: ApprovalContext) => Promise<unknown>;
 }
 
 const DECIDERS = [
@@ -36,38 +39,45 @@ const DECIDERS = [
 
 export const APPROVAL_ACTIONS = {
   general: { asks: DECIDERS, approves: DECIDERS, sentence: (subject) => subject },
-  /** Two persons say that the DR site does not serve the hospital (continuity rule 6). */
-  endIsland: {
-    asks: RUNS_SITE,
-    approves: RUNS_SITE,
+  /**
+   * Two users confirm that the DR site is not serving the hospital, which ends a node's isolation (continuity rule 6).
+   */
+  endIsolation: {
+    asks: OPERATOR_ROLES,
+    approves: OPERATOR_ROLES,
     about: 'node',
     sentence: (node) => `node ${node} may do everything: the DR site does not serve the hospital`,
     isKnown: (node, { isNode }) => isNode(node),
-    carryOut: (node, { orderNode }) => orderNode(node, 'confirm'),
+    carryOut: (node, { commandNode }) => commandNode(node, 'confirm'),
   },
 } as const satisfies Readonly<Record<string, ApprovalAction>>;
 
 export type ApprovalKind = keyof typeof APPROVAL_ACTIONS;
 export const APPROVAL_KINDS = Object.keys(APPROVAL_ACTIONS) as ApprovalKind[];
 
-/** Who has to do with approvals at all. */
-export const SECOND_PERSONS: readonly Role[] = [
+/** Roles that may request or approve at least one action. */
+export const APPROVAL_ROLES: readonly Role[] = [
   ...new Set(Object.values(APPROVAL_ACTIONS).flatMap(({ asks, approves }) => [...asks, ...approves])),
 ];
 
-/** Who may be asked, who has asked, and who watches. */
-export const APPROVAL_READERS: readonly Role[] = [...SECOND_PERSONS, 'auditor', 'auditAdministrator'];
+/** Roles that may read approvals: requesters, approvers and auditors. */
+export const APPROVAL_READERS: readonly Role[] = [...APPROVAL_ROLES, 'auditor', 'auditAdministrator'];
 
-/** @returns undefined for one of another release */
+/**
+ * Looks up an action by kind.
+ * @returns Undefined for a kind that only another release knows.
+ */
 export function findApprovalAction(kind: string): ApprovalAction | undefined {
   return Object.hasOwn(APPROVAL_ACTIONS, kind) ? APPROVAL_ACTIONS[kind as ApprovalKind] : undefined;
 }
 
-export function mayAsk(kind: ApprovalKind, roles: readonly string[]): boolean {
+export function mayRequest(kind: ApprovalKind, roles: readonly string[]): boolean {
   return APPROVAL_ACTIONS[kind].asks.some((role) => roles.includes(role));
 }
 
-/** Nobody decides here on what this release does not know. */
+/**
+ * Returns true if the roles may decide on this kind of action. Always false for a kind that this release does not know.
+ */
 export function mayDecide(kind: string, roles: readonly string[]): boolean {
   return findApprovalAction(kind)?.approves.some((role) => roles.includes(role)) === true;
 }

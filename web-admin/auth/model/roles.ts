@@ -1,35 +1,43 @@
-/** Whose callers an account sees. Which route is for which role says web-admin/http/contract.ts. Pure. */
+/** Role groups, and which callers an account may see. Route permissions are in web-admin/api/contract.ts. Pure. */
 import type { Role } from '../../../firmware-config/schema/roles.js';
 
-/** They change what the site does: rules, settings, people, prompts; and what a node does. */
-export const RUNS_SITE = [
+/** Roles that may change routing, settings, agents and prompts, and operate nodes. */
+export const OPERATOR_ROLES = [
   'operations',
   'dutyManager',
   'systemAdministrator',
 ] as const satisfies readonly Role[];
 
-/** They take calls, or may. */
-export const SITS_AT_SEATS = ['callTaker', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
+/** Roles that may take calls. */
+export const AGENT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
 
-/** They see callers and records of their own departments only, unless another role of theirs sees all. */
-const BOUND_TO_DEPARTMENTS: readonly Role[] = ['callTaker', 'supervisor', 'integration'];
-/** They see who called. */
+/**
+ * Roles that see only the callers and CDRs of their own departments, unless the account also has a role that sees all.
+ */
+const BOUND_TO_DEPARTMENTS: readonly Role[] = ['agent', 'supervisor', 'integration'];
+/** Roles that see all callers. */
 const SEES_ALL_CALLERS: readonly Role[] = ['operations', 'dutyManager', 'complianceOfficer'];
 
-/** Sees the site as it is, without callers and people, and nothing else: it may stay logged in with nobody there. */
+/**
+ * Returns true for a wall board account. It sees only the site state, without callers or staff, and so may stay logged
+ * in unattended.
+ */
 export function isWallBoard(roles: readonly string[]): boolean {
   return roles.length === 1 && roles[0] === 'wallBoard';
 }
 
-/** Its account has a key in place of a password. Whoever may do more has a second factor, which no program has. */
-export function isProgram(roles: readonly string[]): boolean {
+/**
+ * Returns true for an API client account, which uses an API key instead of a password. Any other role would require
+ * 2FA, which an API client cannot perform.
+ */
+export function isApiClient(roles: readonly string[]): boolean {
   return roles.length === 1 && roles[0] === 'integration';
 }
 
 export type CallerScope =
   { readonly kind: 'all' } | { readonly kind: 'departments'; readonly ids: ReadonlySet<string> };
 
-/** Whose callers and records an account sees; somebody whose work is not with callers sees none. */
+/** Returns the departments whose callers and CDRs the account may see. Roles that do not work with callers see none. */
 export function callerScopeOf(account: {
   readonly roles: readonly string[];
   readonly departments: readonly string[];

@@ -1,7 +1,7 @@
-/** Accounts, approvals by a second person, what was done. */
+/** API contract for accounts, two-person approvals and the audit log. */
 import Type, { type Static } from 'typebox';
 import { ROLES } from '../../../firmware-config/schema/roles.js';
-import { APPROVAL_KINDS, APPROVAL_READERS, SECOND_PERSONS } from '../../auth/model/approval-actions.js';
+import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '../../auth/model/approval-actions.js';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
 
@@ -24,9 +24,9 @@ const accountParams = Type.Object({ accountId: text(40, 'Give the id of an accou
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
   revision: Type.Integer(),
-  /** A node of a later release may know others (auth/model/approval-actions.ts). */
+  /** A node of a later release may report other kinds (identity/approval-actions.ts). */
   kind: Type.String(),
-  /** What is approved: the id of what it is done to, or in words what shall be done. */
+  /** The ID of the action's target, or a free-text description of the action. */
   subject: Type.String(),
   reason: Type.String(),
   requestedBy: Type.String(),
@@ -54,7 +54,7 @@ export const AuditEntryView = Type.Object({
 });
 export type AuditEntryView = Frozen<Static<typeof AuditEntryView>>;
 
-/** The latest first, page by page. */
+/** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
   {
     before: Type.Optional(Type.Integer({ minimum: 0, description: 'Give ms of the wall clock.' })),
@@ -66,7 +66,7 @@ const pageQuery = Type.Object(
 const auditQuery = Type.Object(
   {
     ...pageQuery.properties,
-    /** Another entry may be of the same millisecond. */
+    /** Breaks ties between entries with the same timestamp. */
     beforeId: Type.Optional(text(40, 'Give the id of the last entry that you have, or leave it out.')),
   },
   strict,
@@ -84,7 +84,7 @@ export const ACCOUNTS_API = {
     body: Type.Object(
       {
         name: accountName,
-        /** That of a program needs none: it has a key. */
+        /** API client accounts need no password because they use an API key. */
         password: Type.Optional(newPassword),
         ...accountFields,
       },
@@ -102,7 +102,7 @@ export const ACCOUNTS_API = {
         ...Type.Partial(Type.Object(accountFields)).properties,
         isDisabled: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
         password: Type.Optional(newPassword),
-        /** Enrolled anew at the next login. */
+        /** Clears 2FA, so that the user enrols again at the next login. */
         resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
       },
       strict,
@@ -135,11 +135,11 @@ export const ACCOUNTS_API = {
   },
   'POST /api/approvals': {
     summary: 'Ask for the approval of a second person',
-    access: SECOND_PERSONS,
+    access: APPROVAL_ROLES,
     body: Type.Object(
       {
         kind: Type.Enum(APPROVAL_KINDS, { description: `Use ${APPROVAL_KINDS.join(' or ')}.` }),
-        /** Of what is carried out by itself: the id of what it is done to. */
+        /** For an action that is executed automatically, the ID of its target. */
         subject: text(200, 'Say what shall be done, at most 200 characters.'),
         reason: text(500, 'Say why, at most 500 characters.'),
         hours: Type.Integer({ minimum: 1, maximum: 168, description: 'Give whole hours from 1 to 168.' }),
@@ -150,7 +150,7 @@ export const ACCOUNTS_API = {
   },
   'POST /api/approvals/:approvalId/decision': {
     summary: 'Approve or refuse what somebody else asks for, or withdraw what you have asked for',
-    access: SECOND_PERSONS,
+    access: APPROVAL_ROLES,
     params: Type.Object({ approvalId: text(40, 'Give the id of an approval.') }, strict),
     body: Type.Object(
       {
@@ -168,6 +168,6 @@ export const ACCOUNTS_API = {
     access: ['auditAdministrator', 'auditor', 'complianceOfficer'],
     query: auditQuery,
     response: frozen(Type.Array(AuditEntryView)),
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

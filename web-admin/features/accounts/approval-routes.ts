@@ -1,4 +1,4 @@
-/** Two persons: one asks, another decides. */
+/** Routes for two-person approvals and the audit log. */
 import type { ApprovalRecord, AuditEntry } from '../../../cluster/store/identity/identity-port.js';
 import type { ApprovalView } from './api.js';
 import type { Body } from '../../http/contract.js';
@@ -6,10 +6,10 @@ import { panelErrors } from '../../errors.js';
 import {
   APPROVAL_ACTIONS,
   findApprovalAction,
-  mayAsk,
+  mayRequest,
   mayDecide,
   type ApprovalAction,
-  type ApprovalHands,
+  type ApprovalContext,
 } from '../../auth/model/approval-actions.js';
 import {
   approvalStateOf,
@@ -19,7 +19,7 @@ import {
 } from '../../auth/approval-state.js';
 import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
-import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -61,8 +61,8 @@ function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: num
   };
 }
 
-/** For the audit, which is read when the approval itself is no longer looked at. */
-function tellRecord({ options }: Identity, record: ApprovalRecord): Readonly<Record<string, string>> {
+/** Returns the request's details for the audit log, so that an entry is readable without the approval itself. */
+function auditDetailOf({ options }: Identity, record: ApprovalRecord): Readonly<Record<string, string>> {
   const { kind, sentence, reason, requestedBy } = record;
   return {
     kind,
@@ -73,24 +73,28 @@ function tellRecord({ options }: Identity, record: ApprovalRecord): Readonly<Rec
   };
 }
 
-function handsOf({ orders, peers, settings, live }: RouteParts): ApprovalHands {
+function contextOf({ orders, peers, settings, live }: RouteParts): ApprovalContext {
   return {
     isNode: (id) => live.picture().nodes.some(({ nodeId }) => nodeId === id),
-    orderNode: (id, method) =>
-      id === settings.node ? orders.ask('node', method) : peers.order(id, 'node', method, {}),
+    commandNode: (id, method) =>
+      id === settings.node ? orders.ask('node', method) : peers.command(id, 'node', method, {}),
   };
 }
 
-/** @throws PANEL_NOT_ALLOWED, PANEL_NOT_FOUND */
+/**
+ * Validates a request and builds its record.
+ * @throws PANEL_NOT_ALLOWED, PANEL_NOT_FOUND
+ */
 function planRequest(
   { kind, subject, reason, hours }: Body<'POST /api/approvals'>,
   { account }: Session,
-  hands: ApprovalHands,
+  context: ApprovalContext,
 ): Omit<ApprovalRecord, 'approvalId' | 'requestedWallMs' | 'expiresWallMs'> & { readonly hours: number } {
   const action: ApprovalAction = APPROVAL_ACTIONS[kind];
-  if (!mayAsk(kind, account.roles)) throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.asks.join(', ') });
+  if (!mayRequest(kind, account.roles))
+    throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.asks.join(', ') });
   const { about, sentence, isKnown } = action;
-  if (isKnown?.(subject, hands) === false)
+  if (isKnown?.(subject, context) === false)
     throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
   return {
     revision: 1,
@@ -107,22 +111,25 @@ function planRequest(
   };
 }
 
-/** @throws PANEL_NOT_FOUND for an action of another release: it would be approved, and nobody would carry it out */
+/**
+ * Returns the action of a request.
+ * @throws PANEL_NOT_FOUND for an action of another release, which could be approved here but never executed.
+ */
 function getAction({ kind }: ApprovalRecord): ApprovalAction {
   const action = findApprovalAction(kind);
   if (action === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'action', id: kind });
   return action;
 }
 
-export function addApprovalRoutes(book: RouteBook, parts: RouteParts): void {
+export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void {
   addReading(book, parts);
   const { identity, clock } = parts;
-  const hands = handsOf(parts);
-  /** Approved, and being carried out: nobody decides anything else meanwhile. */
-  const underWay = new Set<string>();
+  const context = contextOf(parts);
+  /** IDs of the requests whose action is being executed. No other decision on them is accepted meanwhile. */
+  const executing = new Set<string>();
   const { book: known, journal, nextId } = identity.options;
   const keep = (record: ApprovalRecord): void => {
-    known.learn({ approvals: [record] });
+    known.merge({ approvals: [record] });
     journal.approval(record);
   };
   const auditDecision = (
@@ -132,36 +139,36 @@ export function addApprovalRoutes(book: RouteBook, parts: RouteParts): void {
     outcome: AuditEntry['outcome'],
     more: Readonly<Record<string, string>> = {},
   ): void => {
-    const detail = { ...tellRecord(identity, record), ...more };
+    const detail = { ...auditDetailOf(identity, record), ...more };
     identity.audit(by, AUDITED[decision], record.approvalId, outcome, detail);
   };
-  /** Before it counts as approved: what could not be done can be approved again. */
+  /** Executes the action before the approval is recorded, so that a failed action can be approved again. */
   const carryOut = async (record: ApprovalRecord, by: string): Promise<void> => {
     const { approvalId } = record;
-    underWay.add(approvalId);
+    executing.add(approvalId);
     try {
-      await getAction(record).carryOut?.(subjectOf(record), hands);
+      await getAction(record).carryOut?.(subjectOf(record), context);
     } catch (error) {
       auditDecision(record, by, 'approve', 'failed');
       throw error;
     } finally {
-      underWay.delete(approvalId);
+      executing.delete(approvalId);
     }
   };
   book.add('POST /api/approvals', ({ body, session }) => {
     const requestedWallMs = Math.floor(clock.wallMs());
-    const { hours, ...planned } = planRequest(body, session, hands);
+    const { hours, ...planned } = planRequest(body, session, context);
     const expiresWallMs = requestedWallMs + hours * HOUR_MS;
     const record: ApprovalRecord = { ...planned, approvalId: nextId(), requestedWallMs, expiresWallMs };
     keep(record);
-    const detail = tellRecord(identity, record);
+    const detail = auditDetailOf(identity, record);
     identity.audit(record.requestedBy, 'approvalRequested', record.approvalId, 'done', detail);
     return viewApproval(identity, record, requestedWallMs);
   });
   book.add('POST /api/approvals/:approvalId/decision', async ({ params, body, session }) => {
     const record = known.approvals.find((one) => one.approvalId === params.approvalId);
     if (record === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id: params.approvalId });
-    if (underWay.has(record.approvalId))
+    if (executing.has(record.approvalId))
       throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: REFUSALS.decided });
     const { accountId: by, roles } = session.account;
     const { decision: kind, note = '' } = body;
@@ -182,12 +189,13 @@ export function addApprovalRoutes(book: RouteBook, parts: RouteParts): void {
   });
 }
 
-function addReading(book: RouteBook, { identity, clock }: RouteParts): void {
+function addReading(book: RouteRegistry, { identity, clock }: RouteParts): void {
   const { book: known, store } = identity.options;
   book.add('GET /api/approvals', async ({ query: { before, limit } }) => {
     const wallMs = before ?? Number.MAX_SAFE_INTEGER;
     const older = await store.findApprovals(wallMs, limit).catch((error: unknown) => {
-      // What waits is known without a store; whoever asks for what was before is told that it cannot be read.
+      // The cache has the recent requests, so the first page works without the store. For older pages, report the
+      // error.
       if (before !== undefined) throw error;
       return [];
     });

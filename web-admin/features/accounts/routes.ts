@@ -1,12 +1,12 @@
-/** Accounts and who may do what. */
+/** Routes for accounts, roles and API keys. */
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../../errors.js';
 import type { Identity } from '../../auth/identity.js';
 import { findForbiddenCombination } from '../../../firmware-config/schema/roles.js';
-import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { describeChange } from '../../auth/account-changes.js';
-import { hashProgramKey, makeProgramKey } from '../../auth/api-keys.js';
-import { isProgram, isWallBoard } from '../../auth/model/roles.js';
+import { hashApiKey, generateApiKey } from '../../auth/api-keys.js';
+import { isApiClient, isWallBoard } from '../../auth/model/roles.js';
 import { viewAccount } from '../login/routes.js';
 
 function refuseCombination(roles: readonly string[]): void {
@@ -24,13 +24,16 @@ function getAccount(identity: Identity, accountId: string): AccountRecord {
   return account;
 }
 
-/** With a local account: whoever gives rights must be able to when the directory of the hospital is away. */
-function givesRights({ roles, isDisabled, origin }: AccountRecord): boolean {
+/**
+ * Returns true for an enabled local security administrator. Only local accounts count, because roles must be manageable
+ * while the directory is down.
+ */
+function isLocalSecurityAdministrator({ roles, isDisabled, origin }: AccountRecord): boolean {
   return roles.includes('securityAdministrator') && !isDisabled && origin === undefined;
 }
 
-/** What the directory says of an account would come back with its next login. */
-function refuseKeptElsewhere(before: AccountRecord, after: AccountRecord, password?: string): void {
+/** Rejects changes to fields that the directory manages, which the next login would overwrite. */
+function rejectDirectoryManagedChange(before: AccountRecord, after: AccountRecord, password?: string): void {
   if (before.origin === undefined) return;
   const keptOf = ({ displayName, roles, departments }: AccountRecord): string =>
     JSON.stringify([displayName, roles.toSorted(), departments.toSorted()]);
@@ -38,16 +41,19 @@ function refuseKeptElsewhere(before: AccountRecord, after: AccountRecord, passwo
     throw panelErrors.PANEL_KEPT_ELSEWHERE({ name: before.name });
 }
 
-/** An account that gives no rights any more, and no other that does, is a house without a key. */
+/** Rejects a change that would leave the site without a security administrator. */
 function refuseLastAdministrator(identity: Identity, before: AccountRecord, after: AccountRecord): void {
-  if (!givesRights(before) || givesRights(after)) return;
+  if (!isLocalSecurityAdministrator(before) || isLocalSecurityAdministrator(after)) return;
   const others = identity.options.book.accounts.filter((one) => one.accountId !== before.accountId);
-  if (!others.some(givesRights)) throw panelErrors.PANEL_LAST_ADMINISTRATOR();
+  if (!others.some(isLocalSecurityAdministrator)) throw panelErrors.PANEL_LAST_ADMINISTRATOR();
 }
 
-/** What was logged in for less, and for longer than people are, does not go on with more. */
+/**
+ * Returns true if a change must revoke the account's sessions: it is disabled, or a long-lived API key or wall board
+ * session would gain roles.
+ */
 function endsSessions(before: AccountRecord, after: AccountRecord): boolean {
-  const hasOutgrownKey = after.keyHash !== undefined && !isProgram(after.roles);
+  const hasOutgrownKey = after.keyHash !== undefined && !isApiClient(after.roles);
   const hasLeftWall = isWallBoard(before.roles) && !isWallBoard(after.roles);
   return after.isDisabled || hasOutgrownKey || hasLeftWall;
 }
@@ -72,18 +78,18 @@ function changed(
   };
 }
 
-function addKeys(book: RouteBook, identity: Identity): void {
+function addKeys(book: RouteRegistry, identity: Identity): void {
   const { rng } = identity.options;
-  /** What the program has open with the key before ends at once. */
+  /** Replaces or removes the API key, and ends the streams opened with the previous one. */
   const setKey = async (before: AccountRecord, key: string | undefined, by: string): Promise<void> => {
-    const keyHash = key === undefined ? undefined : hashProgramKey(key);
+    const keyHash = key === undefined ? undefined : hashApiKey(key);
     identity.revokeAll(await identity.change(before, { keyHash }, by), by);
     identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
   };
   book.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
     const account = getAccount(identity, params.accountId);
-    if (!isProgram(account.roles)) throw panelErrors.PANEL_NO_PROGRAM({ name: account.name });
-    const key = makeProgramKey(rng);
+    if (!isApiClient(account.roles)) throw panelErrors.PANEL_NO_PROGRAM({ name: account.name });
+    const key = generateApiKey(rng);
     await setKey(account, key, session.account.accountId);
     return { key };
   });
@@ -93,22 +99,22 @@ function addKeys(book: RouteBook, identity: Identity): void {
   });
 }
 
-export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): void {
+export function addAccountRoutes(book: RouteRegistry, { identity }: RouteParts): void {
   const { book: accounts, store } = identity.options;
   book.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
   book.add('POST /api/accounts', async ({ body, session }) => {
     const { password, ...fields } = body;
     refuseCombination(fields.roles);
     const by = session.account.accountId;
-    if (password === undefined && !isProgram(fields.roles))
+    if (password === undefined && !isApiClient(fields.roles))
       throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'none was given' });
     const secret =
       password === undefined
         ? {}
-        : { passwordHash: await identity.hashNew(password, fields), isPasswordGiven: true };
+        : { passwordHash: await identity.hashNewPassword(password, fields), isPasswordGiven: true };
     const account = identity.newRecord({ ...fields, by, ...secret });
     if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
-    accounts.learn({ accounts: [account] });
+    accounts.merge({ accounts: [account] });
     identity.audit(by, 'accountAdded', account.name, 'done', {
       roles: account.roles.join(' '),
       departments: account.departments.join(' '),
@@ -120,8 +126,8 @@ export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): voi
     const { revision, password, resetSecondFactor = false, ...changes } = body;
     if (revision !== before.revision) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: before.name });
     const { totpKey, ...after } = changed(before, changes);
-    refuseKeptElsewhere(before, after, password);
-    // The first account sets up the site alone: it keeps what it has until somebody changes it.
+    rejectDirectoryManagedChange(before, after, password);
+    // Check the combination only if the roles change, so that the first account can keep its setup roles.
     if (!hasSameRoles(before, after)) refuseCombination(after.roles);
     refuseLastAdministrator(identity, before, after);
     const by = session.account.accountId;
@@ -132,12 +138,12 @@ export function addAccountRoutes(book: RouteBook, { identity }: RouteParts): voi
       ...(password === undefined
         ? {}
         : {
-            passwordHash: await identity.hashNew(password, after),
+            passwordHash: await identity.hashNewPassword(password, after),
             isPasswordGiven: by !== before.accountId,
           }),
     };
     const done = await identity.replace(next, by);
-    // Whoever had another password or another phone a moment ago shall not go on with them.
+    // Sessions opened with the previous password or authenticator must not continue.
     if (password !== undefined || resetSecondFactor || endsSessions(before, done))
       identity.revokeAll(done, by);
     identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));

@@ -1,10 +1,10 @@
-/** Call-takers and what seats are for; and the seat of whoever is logged in. */
+/** API contract for agents, seat assignments and the logged-in user's own seat. */
 import Type from 'typebox';
-import { CallTakerSchema } from '../../../firmware-config/schema/telephony.js';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { AgentSchema } from '../../../firmware-config/schema/telephony.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { Done, strict, text, type Endpoint } from '../../http/endpoint.js';
 
-const AT_SEATS = ['callTaker', 'supervisor', 'dutyManager'] as const;
+const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
 
 const ids = (what: string) =>
   Type.Array(text(64, `Give the id of a ${what}.`), {
@@ -15,16 +15,16 @@ const ids = (what: string) =>
 const code = Type.String({ pattern: '^\\d{0,16}$', description: 'Give a number of the list, or nothing.' });
 const pin = Type.String({ pattern: '^\\d{4,16}$', description: 'Give a PIN of 4 to 16 digits.' });
 const seatId = text(64, 'Give the id of a seat.');
-/** Without it, whatever is there is changed. */
+/** The revision that the client last saw. Without it, the change is applied unconditionally. */
 const revision = Type.Optional(text(64, 'Give the revision that you have seen, or leave it out.'));
-const callTakerParams = Type.Object(
+const agentParams = Type.Object(
   {
-    callTakerId: Type.String({ pattern: '^\\d{1,16}$', description: 'Give 1 to 16 digits, such as 1001.' }),
+    agentId: Type.String({ pattern: '^\\d{1,16}$', description: 'Give 1 to 16 digits, such as 1001.' }),
   },
   strict,
 );
 
-/** As it is dialled at the phone (appliance/call-control/routing/model/feature-codes.ts). */
+/** Seat commands, equivalent to the feature codes dialled at the phone (appliance/call/feature-codes.ts). */
 const SeatCommand = Type.Union(
   [
     Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),
@@ -36,10 +36,10 @@ const SeatCommand = Type.Union(
 );
 
 export const PEOPLE_API = {
-  'POST /api/people/call-takers/:callTakerId': {
+  'POST /api/people/agents/:agentId': {
     summary: 'Add or change a call-taker; without a PIN the one from before stays',
-    access: RUNS_SITE,
-    params: callTakerParams,
+    access: OPERATOR_ROLES,
+    params: agentParams,
     body: Type.Object(
       {
         name: text(64, 'Give a name of at most 64 characters.'),
@@ -48,24 +48,24 @@ export const PEOPLE_API = {
         skills: ids('skill'),
         language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
         revision,
-        /** Refused when there is one with the number already. */
+        /** If true, the request is rejected when an agent with this number already exists. */
         isNew: Type.Optional(Type.Boolean({ description: 'Write true or false.' })),
-        /** Who is logged in by it in the panel has the seat page of this call-taker. */
-        account: CallTakerSchema.properties.account,
+        /** The panel account whose seat page belongs to this agent. */
+        account: AgentSchema.properties.account,
       },
       strict,
     ),
     response: Done,
   },
-  'DELETE /api/people/call-takers/:callTakerId': {
+  'DELETE /api/people/agents/:agentId': {
     summary: 'Remove a call-taker; a call goes on to its end',
-    access: RUNS_SITE,
-    params: callTakerParams,
+    access: OPERATOR_ROLES,
+    params: agentParams,
     response: Done,
   },
   'POST /api/people/seats/:seatId': {
     summary: 'What a seat is for',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params: Type.Object({ seatId }, strict),
     body: Type.Object(
       {
@@ -80,7 +80,7 @@ export const PEOPLE_API = {
   },
   'POST /api/seat': {
     summary: 'What the call-taker who is logged in would dial at the phone',
-    access: AT_SEATS,
+    access: SEAT_ROLES,
     body: SeatCommand,
     response: Type.Object({ outcome: Type.String() }),
   },

@@ -1,43 +1,43 @@
-/** Who works here, and the seat of whoever asks. */
+/** Routes for agents, seats and the logged-in user's own seat. */
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
-import { findCallTaker, findOwnSeat, isWorkedAt } from '../../site-state/model/own-seat.js';
+import { findAgent, findOwnSeat, isOccupiedByOther } from '../../site-state/model/own-seat.js';
 import type { Body } from '../../http/contract.js';
-import { orderHouse } from '../../http/primary-site-commands.js';
-import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+import { commandPrimarySite } from '../../http/primary-site-commands.js';
+import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
 function seenOf(revision: string | undefined): object {
   return revision === undefined ? {} : { seen: revision };
 }
 
-function addPeople(book: RouteBook, { orders, identity, live }: RouteParts): void {
+function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts): void {
   const change = async (
     { account }: Session,
     order: Readonly<Record<string, unknown>>,
     [action, subject]: readonly [string, string],
   ): Promise<{ done: boolean }> => {
     try {
-      await orders.ask('calls', 'changePeople', { change: order, by: account.name });
+      await orders.ask('calls', 'changeStaff', { change: order, by: account.name });
       identity.audit(account.accountId, action, subject, 'done', {});
     } finally {
-      // Also when it was refused: whoever looks again then sees what somebody else has changed.
+      // Reload even after a rejection, so that the user sees the conflicting change.
       await live.refreshDirectory();
     }
     return { done: true };
   };
-  book.add('POST /api/people/call-takers/:callTakerId', ({ params, body, session }) => {
-    const { pin, isNew = false, revision, ...callTaker } = body;
-    const known = live.directory.callTakers.find(({ id }) => id === params.callTakerId);
+  routes.add('POST /api/people/agents/:agentId', ({ params, body, session }) => {
+    const { pin, isNew = false, revision, ...agent } = body;
+    const known = live.directory.agents.find(({ id }) => id === params.agentId);
     if (isNew && known !== undefined)
       throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
-    const order = { kind: 'putCallTaker', callTaker: { id: params.callTakerId, ...callTaker } };
+    const order = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
     const withPin = pin === undefined ? order : { ...order, pin };
-    return change(session, { ...withPin, ...seenOf(revision) }, ['callTakerChanged', params.callTakerId]);
+    return change(session, { ...withPin, ...seenOf(revision) }, ['agentChanged', params.agentId]);
   });
-  book.add('DELETE /api/people/call-takers/:callTakerId', ({ params: { callTakerId: id }, session }) =>
-    change(session, { kind: 'removeCallTaker', id }, ['callTakerRemoved', id]),
+  routes.add('DELETE /api/people/agents/:agentId', ({ params: { agentId: id }, session }) =>
+    change(session, { kind: 'removeAgent', id }, ['agentRemoved', id]),
   );
-  book.add('POST /api/people/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
+  routes.add('POST /api/people/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
     const { revision, ...duties } = body;
     const order = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
     return change(session, order, ['seatChanged', id]);
@@ -46,11 +46,11 @@ function addPeople(book: RouteBook, { orders, identity, live }: RouteParts): voi
 
 type SeatCommand = Body<'POST /api/seat'>;
 
-/** The numbers that would be dialled behind the code (appliance/call-control/routing/model/feature-codes.ts). */
-function numbersOf(command: SeatCommand, callTakerId: string): readonly string[] {
+/** Returns the digits that would be dialled after the feature code (appliance/call/feature-codes.ts). */
+function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
   switch (command.kind) {
     case 'login':
-      return [callTakerId, command.pin];
+      return [agentId, command.pin];
     case 'notReady':
       return command.reason === '' ? [] : [command.reason];
     case 'disposition':
@@ -62,12 +62,15 @@ function numbersOf(command: SeatCommand, callTakerId: string): readonly string[]
   }
 }
 
-export function addPeopleRoutes(book: RouteBook, parts: RouteParts): void {
-  addPeople(book, parts);
+export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  addStaff(routes, parts);
   const { live, identity } = parts;
-  /** @throws PANEL_NOT_FOUND for an account that is no call-taker's, or one who sits nowhere */
+  /**
+   * Runs a seat command as the account's agent.
+   * @throws PANEL_NOT_FOUND if the account has no agent, or the agent is not logged in at a seat.
+   */
   const order = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
-    const own = findCallTaker(live.directory, account);
+    const own = findAgent(live.directory, account);
     if (own === undefined)
       throw panelErrors.PANEL_NOT_FOUND({ what: 'call-taker with the account', id: account });
     const seat =
@@ -75,13 +78,15 @@ export function addPeopleRoutes(book: RouteBook, parts: RouteParts): void {
         ? command.seatId
         : findOwnSeat(live.directory, live.picture(), account)?.seatId;
     if (seat === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of call-taker', id: own.id });
-    // At the phone one sees whom one replaces; from here one person could log out all the others.
-    if (command.kind === 'login' && isWorkedAt(live.picture(), seat, own.id)) return { outcome: 'seatTaken' };
+    // At the phone, an agent sees which colleague is being replaced. From the panel, one user could log out all the
+    // others.
+    if (command.kind === 'login' && isOccupiedByOther(live.picture(), seat, own.id))
+      return { outcome: 'seatTaken' };
     const numbers = numbersOf(command, own.id);
-    const answer = await orderHouse(parts, 'commandSeat', { seat, command: command.kind, numbers });
+    const answer = await commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers });
     return answer as { outcome: string };
   };
-  book.add('POST /api/seat', async ({ body, session: { account } }) => {
+  routes.add('POST /api/seat', async ({ body, session: { account } }) => {
     const answer = await order(account.name, body);
     if (body.kind === 'login') {
       const outcome = answer.outcome === 'loginOk' ? 'done' : 'refused';

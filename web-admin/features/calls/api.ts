@@ -1,14 +1,14 @@
-/** Calls that were, and orders about those that are. */
+/** API contract for CDRs and for commands on active calls. */
 import Type, { type Static } from 'typebox';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { frozen, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
 
-const CALLS = [
+const CALL_ROLES = [
   'operations',
   'dutyManager',
   'supervisor',
   'complianceOfficer',
-  'callTaker',
+  'agent',
   'integration',
 ] as const;
 
@@ -28,7 +28,7 @@ const callFilter = {
 };
 const callParams = Type.Object({ callId: text(40, 'Give the id of a call.') }, strict);
 
-const CallRecordView = Type.Object({
+const CdrView = Type.Object({
   callId: Type.String(),
   node: Type.String({ description: 'That had the call last.' }),
   generation: Type.Number({ description: 'Of the service address that had the call.' }),
@@ -44,7 +44,7 @@ const CallRecordView = Type.Object({
   waitedMs: nullable(Type.Number()),
   talkedMs: nullable(Type.Number()),
   seat: nullable(Type.String()),
-  callTaker: nullable(Type.String()),
+  agent: nullable(Type.String()),
   endReason: nullable(Type.String()),
   recording: nullable(Type.Boolean({ description: 'Null: nobody knows whether it is recorded.' })),
   mos: nullable(Type.Number({ description: '1.0 to 5.0 of the worse leg.' })),
@@ -53,7 +53,7 @@ const CallRecordView = Type.Object({
 
 const CallHistoryView = frozen(
   Type.Object({
-    call: CallRecordView,
+    call: CdrView,
     steps: Type.Array(
       Type.Object({
         kind: Type.String(),
@@ -81,7 +81,7 @@ const CallHistoryView = frozen(
   }),
 );
 
-/** What a complaint has done to its call. */
+/** The effect that the entered symptoms had on the call. */
 export const ComplaintAnswer = frozen(
   Type.Object({
     action: Type.Object({
@@ -113,10 +113,10 @@ const TestCallView = Type.Object({
 });
 
 export const CALLS_API = {
-  // By a body, because a number that is looked for is a patient's, and addresses are kept in too many places.
+  // The search is a POST because it may contain a patient's number, and URLs end up in logs and browser history.
   'POST /api/calls/search': {
     summary: 'Records of calls, the latest first',
-    access: CALLS,
+    access: CALL_ROLES,
     body: Type.Object(
       {
         ...callFilter,
@@ -126,32 +126,32 @@ export const CALLS_API = {
       },
       strict,
     ),
-    response: frozen(Type.Array(CallRecordView)),
-    isPassedOn: true,
+    response: frozen(Type.Array(CdrView)),
+    isPassThrough: true,
   },
   'POST /api/calls/csv': {
     summary: 'Records of calls for a spreadsheet',
-    access: CALLS,
+    access: CALL_ROLES,
     body: Type.Object(callFilter, strict),
     response: Type.String(),
     produces: 'text/csv',
   },
   'GET /api/calls/:callId': {
     summary: 'One call with its steps',
-    access: CALLS,
+    access: CALL_ROLES,
     params: callParams,
     response: CallHistoryView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/complaint': {
     summary:
       'What the caller complains of, as somebody types it or a program hears it; words of the rules act on it',
-    access: ['dutyManager', 'supervisor', 'callTaker', 'integration'],
+    access: ['dutyManager', 'supervisor', 'agent', 'integration'],
     params: callParams,
     body: Type.Object(
       {
         text: text(500, 'Type what the caller says, at most 500 characters.'),
-        /** Of a program that recognises speech. */
+        /** Supplied by speech recognisers. */
         confidence: Type.Optional(
           Type.Number({
             minimum: 0,
@@ -163,25 +163,25 @@ export const CALLS_API = {
       strict,
     ),
     response: ComplaintAnswer,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/emergency/undo': {
     summary: 'An emergency that is none, or a caller whom a key or a word has moved for nothing',
-    access: ['dutyManager', 'supervisor', 'callTaker'],
+    access: ['dutyManager', 'supervisor', 'agent'],
     params: callParams,
     response: Type.Object({ isUndone: Type.Boolean() }),
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/callback/end': {
     summary: 'Somebody takes care of a caller who waits to be called back: he is not called any more',
-    access: ['dutyManager', 'supervisor', 'callTaker'],
+    access: ['dutyManager', 'supervisor', 'agent'],
     params: callParams,
     response: Type.Object({ isEnded: Type.Boolean() }),
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/test-calls': {
     summary: 'Call an emergency number of the house over a trunk now, as a test',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     body: Type.Object(
       {
         number: Type.String({
@@ -193,6 +193,6 @@ export const CALLS_API = {
       strict,
     ),
     response: TestCallView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -1,9 +1,9 @@
-/** Records of calls for a spreadsheet (RFC 4180), times in the hospital's zone. */
-import type { CallRecord } from '../../../cluster/store/cdr/cdr-read-port.js';
+/** Exports CDRs as CSV (RFC 4180), with times in the hospital's time zone. */
+import type { Cdr } from '../../../cluster/store/cdr/cdr-read-port.js';
 
-/** Spreadsheets take what begins so for a formula, and a caller decides what his number is. */
+/** Spreadsheets treat text with these prefixes as a formula, and callers control their caller ID. */
 const FORMULA = /^[=+\-@\t\r]/;
-/** A number of the world is none: it is kept as a text all the same. */
+/** The byte order mark makes spreadsheets read the file as UTF-8. */
 const BOM = '\ufeff';
 
 const CUT =
@@ -19,16 +19,16 @@ function line(cells: readonly Parameters<typeof cell>[0][]): string {
   return `${cells.map(cell).join(',')}\r\n`;
 }
 
-type Column = readonly [string, (call: CallRecord) => string | number | boolean | null];
+type Column = readonly [string, (call: Cdr) => string | number | boolean | null];
 
 function columnsIn(zone: string): readonly Column[] {
-  // One for the whole file: to make one takes a hundred times as long as to use it.
+  // Use one formatter for the whole file: creating one takes a hundred times as long as using it.
   const format = new Intl.DateTimeFormat('sv-SE', {
     timeZone: zone,
     dateStyle: 'short',
     timeStyle: 'medium',
   });
-  /** `2026-11-27 08:30:00` */
+  /** Formats a time as `2026-11-27 08:30:00`. */
   const time = (wallMs: number | null): string | null => (wallMs === null ? null : format.format(wallMs));
   const seconds = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 1000));
   return [
@@ -43,7 +43,7 @@ function columnsIn(zone: string): readonly Column[] {
     ['department', ({ department }) => department],
     ['emergency', ({ isEmergency }) => isEmergency],
     ['seat', ({ seat }) => seat],
-    ['call-taker', ({ callTaker }) => callTaker],
+    ['call-taker', ({ agent }) => agent],
     ['waited seconds', ({ waitedMs }) => seconds(waitedMs)],
     ['talked seconds', ({ talkedMs }) => seconds(talkedMs)],
     ['end', ({ endReason }) => endReason],
@@ -51,7 +51,7 @@ function columnsIn(zone: string): readonly Column[] {
   ];
 }
 
-/** Made page by page, as the records come: all at once would keep everybody else waiting. */
+/** Builds the CSV page by page, because formatting all records at once would block other requests. */
 export class CallsCsv {
   readonly #columns: readonly Column[];
   #text: string;
@@ -62,17 +62,20 @@ export class CallsCsv {
     this.#text = BOM + line(this.#columns.map(([name]) => name));
   }
 
-  /** Of calls. */
+  /** The number of calls added so far. */
   get count(): number {
     return this.#count;
   }
 
-  add(calls: readonly CallRecord[]): void {
+  add(calls: readonly Cdr[]): void {
     this.#text += calls.map((call) => line(this.#columns.map(([, read]) => read(call)))).join('');
     this.#count += calls.length;
   }
 
-  /** @param isWhole false: there are older calls, and the last line says so */
+  /**
+   * Returns the CSV text.
+   * @param isWhole False if older calls were omitted; a final line then says so.
+   */
   end(isWhole: boolean): string {
     return isWhole ? this.#text : this.#text + line([CUT]);
   }

@@ -1,4 +1,6 @@
-/** Documents that people change while the site runs, in versions of which one is active. */
+/**
+ * Shared schemas for configurations that are edited at run time. Each has numbered versions, one of which is active.
+ */
 import Type, { type Static, type TSchema } from 'typebox';
 import { frozen, nullable, strict } from '../../http/endpoint.js';
 
@@ -8,7 +10,7 @@ export const version = Type.Integer({
   description: 'Give the number of a version.',
 });
 
-/** Whoever activates a version says which one he has seen active: two people do not overwrite each other's. */
+/** The version that the client expects to be active, so that two users cannot overwrite each other's activation. */
 export const insteadOf = Type.Object(
   {
     insteadOf: Type.Optional(
@@ -39,7 +41,7 @@ export const VersionView = frozen(
 );
 export type VersionView = Static<typeof VersionView>;
 
-/** By which version the node that answers goes. */
+/** Schema of the version that the responding node is using. */
 const acceptedOf = <S extends TSchema>(document: S) =>
   Type.Object({
     version: Type.Integer({ description: '0: as the node was set up.' }),
@@ -55,7 +57,7 @@ const acceptedOf = <S extends TSchema>(document: S) =>
     isFollowing: Type.Boolean({ description: 'The store was there when it was last asked.' }),
   });
 
-/** All that there is of a document, and what counts at the node that answers. */
+/** Schema of all versions of a configuration, plus the one in use on the responding node. */
 export const versionsOf = <S extends TSchema>(document: S) =>
   frozen(
     Type.Object({

@@ -1,6 +1,6 @@
-/** Logging in and out. */
+/** API contract for login, logout, 2FA and the user's own credentials. */
 import Type, { type Static } from 'typebox';
-import { Done, strict, text, whole, type Endpoint } from '../../http/endpoint.js';
+import { Done, strict, text, opaqueObject, type Endpoint } from '../../http/endpoint.js';
 
 const name = Type.String({
   pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',
@@ -24,28 +24,28 @@ export const AccountView = Type.Object({
   departments: Type.Array(Type.String()),
   hasTotp: Type.Boolean(),
   passkeys: Type.Array(Type.Object({ id: Type.String(), name: Type.String(), addedWallMs: Type.Number() })),
-  /** Of a program: whether it has one. */
+  /** Whether the account has an API key. */
   hasKey: Type.Boolean(),
   isDisabled: Type.Boolean(),
-  /** Somebody else has chosen the password: nothing else is allowed before another is chosen. */
+  /** The password was assigned by an administrator and must be changed before anything else is allowed. */
   isPasswordGiven: Type.Boolean(),
-  /** Where the account is kept; the rights and the password of others than local ones are not changed here. */
+  /** Where the account is managed. The roles and password of a non-local account cannot be changed in the panel. */
   origin: Type.Enum(['local', 'ldap', 'oidc']),
   revision: Type.Integer(),
 });
 export type AccountView = Static<typeof AccountView>;
 
 export const SessionView = Type.Object({
-  /** none: nobody. second: the password was right. open: logged in. */
+  /** `none`: not logged in. `second`: password verified, 2FA pending. `open`: logged in. */
   state: Type.Enum(['none', 'second', 'open']),
-  /** There is no account yet: the one-time code of the site makes the first. */
+  /** True if no account exists yet. The first one is created with the site's one-time code. */
   isFirst: Type.Boolean(),
   node: Type.String(),
-  /** Of `second`: what can be given, or whether it has to be enrolled first. */
+  /** In state `second`: the available 2FA methods, and whether one must be enrolled first. */
   second: Type.Optional(
     Type.Object({ totp: Type.Boolean(), passkey: Type.Boolean(), enrol: Type.Boolean() }),
   ),
-  /** What stands on the button that leads to the sign-in page of the hospital, when there is one. */
+  /** Label of the single sign-on button, if single sign-on is configured. */
   signInPage: Type.Optional(Type.Object({ zh: Type.String(), en: Type.String() })),
   account: Type.Optional(AccountView),
   expiresWallMs: Type.Optional(Type.Number()),
@@ -116,7 +116,7 @@ export const SESSION_API = {
   'POST /api/session/passkey/options': {
     summary: 'What the browser needs to use a passkey',
     access: 'second',
-    response: whole<object>(),
+    response: opaqueObject<object>(),
   },
   'POST /api/session/passkey': {
     summary: 'The answer of a passkey',
@@ -143,7 +143,7 @@ export const SESSION_API = {
   'POST /api/passkeys/options': {
     summary: 'What the browser needs to make a passkey',
     access: 'owner',
-    response: whole<object>(),
+    response: opaqueObject<object>(),
   },
   'POST /api/passkeys': {
     summary: 'Add a passkey',
@@ -154,7 +154,7 @@ export const SESSION_API = {
     ),
     response: Done,
   },
-  // By a body: what names a passkey may be longer than a part of an address.
+  // The ID is sent in the body because it can be too long for a path parameter.
   'POST /api/passkeys/remove': {
     summary: 'Remove a passkey that is lost or not used any more',
     access: 'owner',

@@ -1,19 +1,19 @@
-/** Logging in and out. */
+/** Routes for login, logout, 2FA and the user's own credentials. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { clearCookies, findCookie, setCookie } from '../../http/access.js';
 import type { AccountView, SessionView } from './api.js';
 import { panelErrors } from '../../errors.js';
-import type { Begun, Identity, Session } from '../../auth/identity.js';
-import type { Place } from '../../auth/passkeys.js';
+import type { StartedFlow, Identity, Session } from '../../auth/identity.js';
+import type { RelyingParty } from '../../auth/passkeys.js';
 import { isWallBoard } from '../../auth/model/roles.js';
 import { IDLE_MS, RENEW_AFTER_MS } from '../../auth/session-tokens.js';
-import type { RouteBook, RouteParts } from '../../http/route-registry.js';
+import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
-/** To type a password and find one's telephone. */
-const HOUSE_SECONDS = 600;
+/** Time allowed for single sign-on: enough to type a password and fetch a phone. */
+const SSO_TIMEOUT_SECONDS = 600;
 
-/** Without what nobody needs to see. */
+/** Returns the public view of an account, without secrets. */
 export function viewAccount(account: AccountRecord): AccountView {
   const { accountId, name, displayName, roles, departments, totpKey, passkeys, isDisabled, revision } =
     account;
@@ -37,7 +37,7 @@ export function viewAccount(account: AccountRecord): AccountView {
   };
 }
 
-function placeOf(request: FastifyRequest): Place {
+function relyingPartyOf(request: FastifyRequest): RelyingParty {
   return { host: request.hostname, origin: `https://${request.host}` };
 }
 
@@ -46,7 +46,7 @@ async function describeSession(identity: Identity, request: FastifyRequest): Pro
   const { node } = identity.options;
   const session = await identity.findSession(findCookie(request, 'session'));
   if (session !== undefined) return viewOpen(identity, session);
-  const second = await identity.findSecond(findCookie(request, 'second'));
+  const second = await identity.findPendingLogin(findCookie(request, 'second'));
   if (second !== undefined) return viewSecond(identity, second.account);
   const { settings } = identity.options.house;
   const signInPage = settings.oidc?.names;
@@ -69,19 +69,22 @@ function viewOpen(identity: Identity, { account, claims }: Session): SessionView
   };
 }
 
-/** A wall board is logged in as long as its token is valid, also when its browser is started anew: nobody stands there. */
+/**
+ * Sets the session cookie. A wall board is unattended, so its cookie survives a browser restart while its token is
+ * valid.
+ */
 function setSession(reply: FastifyReply, { account }: Session, token: string): void {
   setCookie(reply, 'session', token, isWallBoard(account.roles) ? IDLE_MS / 1000 : undefined);
 }
 
-/** The answer to a token that was just made. */
-async function answerWith(
+/** Sets the cookie for a newly issued token and returns the session state. */
+async function respondWithToken(
   identity: Identity,
   reply: FastifyReply,
   kind: 'session' | 'second',
   token: string,
 ): Promise<SessionView> {
-  const find = kind === 'session' ? identity.findSession(token) : identity.findSecond(token);
+  const find = kind === 'session' ? identity.findSession(token) : identity.findPendingLogin(token);
   const session = await find;
   if (session === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
   clearCookies(reply);
@@ -93,98 +96,101 @@ async function answerWith(
   return viewSecond(identity, session.account);
 }
 
-function answerBegun<T>(reply: FastifyReply, { answer, step }: Begun<T>): T {
+function respondWithStep<T>(reply: FastifyReply, { answer, step }: StartedFlow<T>): T {
   setCookie(reply, 'step', step);
   return answer;
 }
 
-function addFirstStep(book: RouteBook, identity: Identity): void {
-  book.add('GET /api/session', ({ request }) => describeSession(identity, request));
-  book.add('POST /api/session', async ({ body, request, reply }) => {
-    const token = await identity.passPassword(body.name, body.password, request.ip);
-    return answerWith(identity, reply, 'second', token);
+function addFirstStep(routes: RouteRegistry, identity: Identity): void {
+  routes.add('GET /api/session', ({ request }) => describeSession(identity, request));
+  routes.add('POST /api/session', async ({ body, request, reply }) => {
+    const token = await identity.verifyPassword(body.name, body.password, request.ip);
+    return respondWithToken(identity, reply, 'second', token);
   });
-  book.add('POST /api/session/first', async ({ body, request, reply }) =>
-    answerWith(identity, reply, 'second', await identity.makeFirst(body, request.ip)),
+  routes.add('POST /api/session/first', async ({ body, request, reply }) =>
+    respondWithToken(identity, reply, 'second', await identity.createFirstAccount(body, request.ip)),
   );
 }
 
-/** The answer comes back to the page itself, whose script passes it on: cookies of this site alone are enough. */
-function addHouse(book: RouteBook, identity: Identity): void {
-  book.add('POST /api/session/house', async ({ request, reply }) => {
-    const { url, pending } = await identity.beginHouseSignIn(`${placeOf(request).origin}/`);
-    setCookie(reply, 'house', Object.values(pending).join('.'), HOUSE_SECONDS);
+/**
+ * Adds the single sign-on routes. The provider redirects to the page, whose script posts the result, so SameSite=Strict
+ * cookies suffice.
+ */
+function addSso(routes: RouteRegistry, identity: Identity): void {
+  routes.add('POST /api/session/house', async ({ request, reply }) => {
+    const { url, pending } = await identity.beginSso(`${relyingPartyOf(request).origin}/`);
+    setCookie(reply, 'house', Object.values(pending).join('.'), SSO_TIMEOUT_SECONDS);
     return { url };
   });
-  book.add('POST /api/session/house/answer', async ({ body, request, reply }) => {
+  routes.add('POST /api/session/house/answer', async ({ body, request, reply }) => {
     const [state = '', nonce = '', verifier = ''] = findCookie(request, 'house').split('.');
-    // Nobody here has begun it: somebody wants this browser to be logged in as he is.
+    // This browser did not start the flow, so this may be a login CSRF attempt.
     if (verifier === '') throw panelErrors.PANEL_SIGN_IN_REFUSED();
-    const url = `${placeOf(request).origin}/${body.query}`;
-    const { kind, token } = await identity.passHouseSignIn(url, { state, nonce, verifier });
-    return answerWith(identity, reply, kind, token);
+    const url = `${relyingPartyOf(request).origin}/${body.query}`;
+    const { kind, token } = await identity.finishSso(url, { state, nonce, verifier });
+    return respondWithToken(identity, reply, kind, token);
   });
 }
 
-function addSecondStep(book: RouteBook, identity: Identity): void {
-  book.add('DELETE /api/session/second', ({ session, reply }) => {
-    identity.leaveSecond(session);
+function addSecondStep(routes: RouteRegistry, identity: Identity): void {
+  routes.add('DELETE /api/session/second', ({ session, reply }) => {
+    identity.cancelPendingLogin(session);
     clearCookies(reply);
     return { done: true };
   });
-  book.add('POST /api/session/totp/enrol', async ({ session, reply }) =>
-    answerBegun(reply, await identity.beginEnrolment(session)),
+  routes.add('POST /api/session/totp/enrol', async ({ session, reply }) =>
+    respondWithStep(reply, await identity.beginEnrolment(session)),
   );
-  book.add('POST /api/session/totp', async ({ session, body, request, reply }) => {
-    const token = await identity.passTotp(session, body.code, request.ip, findCookie(request, 'step'));
-    return answerWith(identity, reply, 'session', token);
+  routes.add('POST /api/session/totp', async ({ session, body, request, reply }) => {
+    const token = await identity.verifyTotp(session, body.code, request.ip, findCookie(request, 'step'));
+    return respondWithToken(identity, reply, 'session', token);
   });
-  book.add('POST /api/session/passkey/options', async ({ session, request, reply }) =>
-    answerBegun(reply, await identity.passkeyLoginOptions(session, placeOf(request))),
+  routes.add('POST /api/session/passkey/options', async ({ session, request, reply }) =>
+    respondWithStep(reply, await identity.passkeyLoginOptions(session, relyingPartyOf(request))),
   );
-  book.add('POST /api/session/passkey', async ({ session, body, request, reply }) => {
+  routes.add('POST /api/session/passkey', async ({ session, body, request, reply }) => {
     const answer = { response: body.response, step: findCookie(request, 'step') };
-    const token = await identity.passPasskey(session, answer, placeOf(request), request.ip);
-    return answerWith(identity, reply, 'session', token);
+    const token = await identity.verifyPasskey(session, answer, relyingPartyOf(request), request.ip);
+    return respondWithToken(identity, reply, 'session', token);
   });
 }
 
-export function addSessionRoutes(book: RouteBook, { identity, clock }: RouteParts): void {
-  addFirstStep(book, identity);
-  addHouse(book, identity);
-  addSecondStep(book, identity);
-  book.add('POST /api/session/renew', async ({ session, reply }) => {
+export function addSessionRoutes(routes: RouteRegistry, { identity, clock }: RouteParts): void {
+  addFirstStep(routes, identity);
+  addSso(routes, identity);
+  addSecondStep(routes, identity);
+  routes.add('POST /api/session/renew', async ({ session, reply }) => {
     if (clock.wallMs() - session.claims.issuedWallMs < RENEW_AFTER_MS) return viewOpen(identity, session);
     const token = await identity.renew(session);
     const renewed = await identity.findSession(token);
     if (renewed === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
-    // No other cookie is touched: a passkey may be on its way.
+    // Leave the other cookies alone, because a passkey registration may be in progress.
     setSession(reply, renewed, token);
     return viewOpen(identity, renewed);
   });
-  book.add('DELETE /api/session', ({ session, reply }) => {
+  routes.add('DELETE /api/session', ({ session, reply }) => {
     identity.logOut(session);
     clearCookies(reply);
     return { done: true };
   });
-  book.add('DELETE /api/session/others', async ({ session, reply }) => {
-    setSession(reply, session, await identity.endOthers(session));
+  routes.add('DELETE /api/session/others', async ({ session, reply }) => {
+    setSession(reply, session, await identity.revokeOtherSessions(session));
     return { done: true };
   });
-  book.add('POST /api/session/password', async ({ session, body, request, reply }) => {
+  routes.add('POST /api/session/password', async ({ session, body, request, reply }) => {
     const token = await identity.changePassword(session, body.old, body.password, request.ip);
     setSession(reply, session, token);
     return { done: true };
   });
-  book.add('POST /api/passkeys/options', async ({ session, request, reply }) =>
-    answerBegun(reply, await identity.passkeyOptions(session, placeOf(request))),
+  routes.add('POST /api/passkeys/options', async ({ session, request, reply }) =>
+    respondWithStep(reply, await identity.passkeyOptions(session, relyingPartyOf(request))),
   );
-  book.add('POST /api/passkeys', async ({ session, body, request }) => {
+  routes.add('POST /api/passkeys', async ({ session, body, request }) => {
     const answer = { response: body.response, step: findCookie(request, 'step') };
-    await identity.addPasskey(session, body.name, answer, placeOf(request));
+    await identity.addPasskey(session, body.name, answer, relyingPartyOf(request));
     return { done: true };
   });
-  book.add('POST /api/passkeys/remove', async ({ session, body }) => {
+  routes.add('POST /api/passkeys/remove', async ({ session, body }) => {
     await identity.removePasskey(session, body.id);
     return { done: true };
   });

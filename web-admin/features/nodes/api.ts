@@ -1,17 +1,17 @@
-/** The site as it is now, and what is ordered of its nodes. */
+/** API contract for the live site state and for node commands. */
 import Type from 'typebox';
 import { RESTARTABLE } from '../../../firmware-config/schema/restartable.js';
 import { DirectoryView } from '../../site-state/directory.js';
 import type { NodeSnapshot } from '../../site-state/node-snapshot.js';
-import { LivePictureView } from '../../site-state/site-snapshot.js';
+import { SiteSnapshotView } from '../../site-state/site-snapshot.js';
 import { PanelStatusView } from '../../site-state/panel-status.js';
 import {
   DOCUMENT_BYTES_MAX,
   Done,
   strict,
   text,
-  WATCHERS,
-  whole,
+  LIVE_VIEWERS,
+  opaqueObject,
   type Endpoint,
 } from '../../http/endpoint.js';
 
@@ -28,21 +28,21 @@ export const SITE_API = {
   },
   'GET /api/live': {
     summary: 'The site as it is now',
-    access: WATCHERS,
-    response: LivePictureView,
-    isPassedOn: true,
+    access: LIVE_VIEWERS,
+    response: SiteSnapshotView,
+    isPassThrough: true,
   },
   'GET /api/stream': {
     summary: 'The site as it is, all the time (server-sent events)',
-    access: WATCHERS,
+    access: LIVE_VIEWERS,
     response: Type.String(),
     produces: 'text/event-stream',
   },
   'GET /api/directory': {
     summary: 'Departments, seats, call-takers, trunks; for a wall board without seats, people and trunks',
-    access: WATCHERS,
+    access: LIVE_VIEWERS,
     response: DirectoryView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/addresses/:home/move': {
     summary: 'Move the service address of a node to its partner, without losing a packet',
@@ -74,8 +74,8 @@ export const SITE_API = {
   'GET /api/peer/snapshot': {
     summary: 'This node, for the panels of the others',
     access: 'peer',
-    response: whole<NodeSnapshot>(),
-    isPassedOn: true,
+    response: opaqueObject<NodeSnapshot>(),
+    isPassThrough: true,
   },
   'POST /api/peer/order': {
     summary: 'An order for this node, from the panel of another',

@@ -1,16 +1,16 @@
-/** What callers hear, and recordings of the hospital in its place. */
+/** API contract for audio prompts and the custom recordings that replace them. */
 import Type, { type Static } from 'typebox';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { Done, nullable, strict, VIEWERS, type Endpoint } from '../../http/endpoint.js';
 
 export const PromptView = Type.Object({
   language: Type.String(),
   name: Type.String(),
-  /** What the built-in one says; empty for music. */
+  /** The wording of the built-in prompt; empty for music on hold. */
   text: Type.String(),
   bytes: Type.Integer(),
   ms: Type.Integer(),
-  /** Null: the built-in one is heard. */
+  /** The custom recording, or null if the built-in prompt is played. */
   recording: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number() })),
 });
 export type PromptView = Static<typeof PromptView>;
@@ -22,7 +22,7 @@ const params = Type.Object(
   },
   strict,
 );
-/** Two minutes as the relay plays them, and the head of the file. */
+/** Two minutes of audio in the format that rtpengine plays, plus the WAV header. */
 const WAV_BYTES_MAX = 1_921_000;
 
 export const PROMPTS_API = {
@@ -36,7 +36,7 @@ export const PROMPTS_API = {
   },
   'POST /api/prompts/:language/:name': {
     summary: 'Let a recording be heard in place of a prompt: WAV, 8 kHz, one channel, 16 bit, at most 120 s',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params,
     consumes: 'audio/wav',
     bodyBytesMax: WAV_BYTES_MAX,
@@ -45,7 +45,7 @@ export const PROMPTS_API = {
   },
   'DELETE /api/prompts/:language/:name': {
     summary: 'Let the built-in prompt be heard again',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params,
     response: Done,
   },

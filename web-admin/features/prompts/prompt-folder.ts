@@ -1,11 +1,11 @@
-/** The prompts that are part of the product, as files of this node. */
+/** Reads the built-in prompts from this node's files. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { allPrompts } from '../../../ops/prompts/prompt-catalogue.js';
 import { wavLengthMs } from '../../../ops/prompts/wav.js';
 import type { PromptInfo, PromptName } from './prompt-port.js';
 
 const TEXTS = allPrompts();
-/** Sentences before numbers. */
+/** Display order: sentences before numbers. */
 const ORDER = Object.keys(TEXTS);
 
 export class PromptFolder {

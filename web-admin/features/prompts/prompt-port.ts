@@ -1,30 +1,36 @@
-/** What callers hear: prompts that are part of the product, and recordings of the hospital in their place. */
+/** Interface to the audio prompts: the built-in ones and the custom recordings that replace them. */
 
 export interface PromptName {
-  /** A folder: `zh-CN`, `en`, `music`. */
+  /** The prompt's folder: `zh-CN`, `en` or `music`. */
   readonly language: string;
   readonly name: string;
 }
 
 export interface PromptInfo extends PromptName {
-  /** What the built-in one says; empty for music. */
+  /** The wording of the built-in prompt; empty for music on hold. */
   readonly text: string;
   readonly bytes: number;
   readonly ms: number;
-  /** Null: the built-in one is heard. */
+  /** The custom recording, or null if the built-in prompt is played. */
   readonly recording: { readonly by: string; readonly wallMs: number } | null;
 }
 
 export interface PromptsPort {
   list(): Promise<readonly PromptInfo[]>;
-  /** As it is heard at this node. Undefined: there is no such prompt. */
+  /** Returns the audio that this node plays, or undefined if there is no such prompt. */
   find(prompt: PromptName): Promise<Buffer | undefined>;
-  /** @throws PROMPT_BAD_WAV, PANEL_NOT_FOUND, and what the store throws: then the one before is still heard */
+  /**
+   * Replaces a prompt with a recording. On failure the previous prompt stays in use.
+   * @throws PROMPT_BAD_WAV, PANEL_NOT_FOUND or a store error.
+   */
   replace(prompt: PromptName, wav: Buffer, by: string): Promise<void>;
-  /** The built-in one is heard again. @throws what the store throws */
+  /**
+   * Restores the built-in prompt.
+   * @throws A store error.
+   */
   reset(prompt: PromptName, by: string): Promise<void>;
-  /** For the panel of another node. */
+  /** Returns a recording by its hash, for the panel of another node. */
   findRecording(sha256: string): Promise<Buffer | undefined>;
-  /** `zh-CN/greeting`: recordings that shall be heard and have not come to this node yet. */
+  /** Prompts, such as `zh-CN/greeting`, whose recording this node has not fetched yet. */
   readonly awaited: readonly string[];
 }

@@ -1,13 +1,13 @@
 /**
- * Recordings in the place of built-in prompts (docs/adr/0020). Which one is heard stands in the store, as a small document;
- * the sound itself goes from panel to panel. A node plays a recording once it has all of it, and until then what it played
- * before. What is here is played with no store and no panel.
+ * Manages custom recordings that replace built-in prompts (docs/adr/0020). A small configuration in the store says
+ * which recording is active, and the audio is transferred between panels. A node keeps playing the previous prompt
+ * until it has the complete recording. Playback needs neither the store nor the panel.
  */
 import { createHash } from 'node:crypto';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { LastingTrouble } from '../../../cluster/base/persistent-error-log.js';
+import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { ConfigurationDocumentsPort } from '../../../cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import { readWav, wavLengthMs, writeWav } from '../../../ops/prompts/wav.js';
 import { panelErrors } from '../../errors.js';
 import type { PromptFolder } from './prompt-folder.js';
@@ -21,51 +21,51 @@ interface Recording {
   readonly wallMs: number;
 }
 
-/** By `zh-CN/greeting`. */
+/** Keyed by prompt, such as `zh-CN/greeting`. */
 type Recordings = Readonly<Record<string, Recording>>;
 
-export interface PromptBookOptions {
+export interface PromptStoreOptions {
   readonly builtIn: Pick<PromptFolder, 'list' | 'find'>;
   readonly folder: RecordingFolderPort;
-  readonly documents: Pick<ConfigurationDocumentsPort, 'findActive' | 'change'>;
-  /** Of another panel of the site, whichever has it. Undefined: none. */
+  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
+  /** Fetches a recording from any other panel of the site. Resolves to undefined if none has it. */
   readonly fetch: (sha256: string) => Promise<Buffer | undefined>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 const KIND = 'prompts';
-const LOOK_EVERY_MS = 1000;
-const REACH_MS_MAX = 1500;
-const REACH_AGAIN_MS = 50;
-/** Somebody may be about to name it in the store, or be heard with it. */
+const POLL_INTERVAL_MS = 1000;
+const REPLICA_TIMEOUT_MS = 1500;
+const REPLICA_RETRY_MS = 50;
+/** How long an unused recording is kept. It may be about to be referenced in the store, or still be playing. */
 const UNUSED_MS = 600_000;
 
 const keyOf = ({ language, name }: PromptName): string => `${language}/${name}`;
 const sha256Of = (wav: Buffer): string => createHash('sha256').update(wav).digest('hex');
 
-export class PromptBook implements PromptsPort {
-  readonly #options: PromptBookOptions;
+export class PromptStore implements PromptsPort {
+  readonly #options: PromptStoreOptions;
   #version = 0;
   #recordings: Recordings = {};
-  /** What is played here. */
+  /** SHA-256 of the recording that this node plays for each prompt. */
   #index: Readonly<Record<string, string>> = {};
   #awaited: readonly string[] = [];
   #timer: Timer | undefined;
   #isStopped = false;
   #isFailing = false;
-  readonly #trouble: LastingTrouble;
-  /** One look at a time. */
-  #looking: Promise<void> = Promise.resolve();
+  readonly #errorLog: PersistentErrorLog;
+  /** Serialises synchronisation runs. */
+  #syncing: Promise<void> = Promise.resolve();
 
-  constructor(options: PromptBookOptions) {
+  constructor(options: PromptStoreOptions) {
     this.#options = options;
-    this.#trouble = new LastingTrouble(options.clock);
+    this.#errorLog = new PersistentErrorLog(options.clock);
   }
 
   async start(): Promise<void> {
     this.#index = await this.#options.folder.readIndex();
-    void this.#follow();
+    void this.#pollLoop();
   }
 
   stop(): void {
@@ -117,26 +117,26 @@ export class PromptBook implements PromptsPort {
     return this.#options.folder.find(sha256);
   }
 
-  /** Brings this node to what the store says, as far as it can. Never rejects. */
-  look(): Promise<void> {
-    this.#looking = this.#looking.then(async () => {
+  /** Synchronises this node's recordings with the store as far as possible. Never rejects. */
+  sync(): Promise<void> {
+    this.#syncing = this.#syncing.then(async () => {
       try {
-        await this.#look();
+        await this.#sync();
         this.#isFailing = false;
-        this.#trouble.end();
+        this.#errorLog.end();
       } catch (error) {
-        if (this.#trouble.isDue())
+        if (this.#errorLog.isDue())
           this.#options.log.warn({ err: error }, 'recordings of prompts are not followed');
         this.#isFailing = true;
       }
     });
-    return this.#looking;
+    return this.#syncing;
   }
 
-  async #follow(): Promise<void> {
-    await this.look();
+  async #pollLoop(): Promise<void> {
+    await this.sync();
     if (this.#isStopped) return;
-    this.#timer = this.#options.clock.schedule(LOOK_EVERY_MS, () => void this.#follow());
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#pollLoop());
   }
 
   async #change(change: (before: Recordings) => Recordings, by: string): Promise<void> {
@@ -146,19 +146,19 @@ export class PromptBook implements PromptsPort {
       (json) => JSON.stringify(change(readRecordings(json))),
       by,
     );
-    // This node's copy of the store is a moment behind, and whoever has changed it looks now.
-    const untilMs = clock.monotonicMs() + REACH_MS_MAX;
+    // The local replica of the store lags slightly. Wait for it, so that the user sees the change at once.
+    const untilMs = clock.monotonicMs() + REPLICA_TIMEOUT_MS;
     for (;;) {
-      await this.look();
+      await this.sync();
       if (this.#version === version || this.#isFailing || clock.monotonicMs() >= untilMs) return;
-      await clock.sleep(REACH_AGAIN_MS);
+      await clock.sleep(REPLICA_RETRY_MS);
     }
   }
 
-  async #look(): Promise<void> {
+  async #sync(): Promise<void> {
     const { documents, folder, log } = this.#options;
     const active = await documents.findActive(KIND);
-    // A store that is empty, or not there yet, takes no recording away.
+    // An empty or uninitialised store must not remove any recording.
     if (active === undefined) return;
     this.#version = active.version;
     this.#recordings = readRecordings(active.json);
@@ -178,10 +178,13 @@ export class PromptBook implements PromptsPort {
       this.#index = index;
       log.info({ recordings: Object.keys(index).length }, 'callers hear these recordings from now on');
     }
-    await this.#tidy(here);
+    await this.#removeUnused(here);
   }
 
-  /** @returns whether it is here now */
+  /**
+   * Fetches a recording from another panel and verifies its hash.
+   * @returns True if it is now stored locally.
+   */
   async #fetch(sha256: string): Promise<boolean> {
     const wav = await this.#options.fetch(sha256);
     if (wav === undefined || sha256Of(wav) !== sha256) return false;
@@ -189,14 +192,14 @@ export class PromptBook implements PromptsPort {
     return true;
   }
 
-  async #tidy(here: ReadonlySet<string>): Promise<void> {
+  async #removeUnused(here: ReadonlySet<string>): Promise<void> {
     const { folder, clock } = this.#options;
     const used = new Set([
       ...Object.values(this.#index),
       ...Object.values(this.#recordings).map(({ sha256 }) => sha256),
     ]);
     for (const sha256 of here)
-      if (!used.has(sha256) && clock.wallMs() - (await folder.cameAtMs(sha256)) > UNUSED_MS)
+      if (!used.has(sha256) && clock.wallMs() - (await folder.storedAtMs(sha256)) > UNUSED_MS)
         await folder.remove(sha256);
   }
 }

@@ -1,26 +1,29 @@
-/** The recordings of this node, by their content, and the index by which call control plays them. */
+/** Stores this node's recordings by content hash, with the index from which call control plays them. */
 import { chmod, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 
 export interface RecordingFolderPort {
-  /** SHA-256 of each that is here. */
+  /** Returns the SHA-256 of every stored recording. */
   list(): Promise<ReadonlySet<string>>;
   find(sha256: string): Promise<Buffer | undefined>;
   put(sha256: string, wav: Buffer): Promise<void>;
   remove(sha256: string): Promise<void>;
-  /** When it came, ms of the wall clock. */
-  cameAtMs(sha256: string): Promise<number>;
-  /** `zh-CN/greeting` to the SHA-256 of what is played for it. */
+  /** Returns when the recording was stored, in wall-clock milliseconds. */
+  storedAtMs(sha256: string): Promise<number>;
+  /** Returns the SHA-256 of the recording for each prompt, such as `zh-CN/greeting`. */
   readIndex(): Promise<Readonly<Record<string, string>>>;
   writeIndex(index: Readonly<Record<string, string>>): Promise<void>;
 }
 
-/** firmware-config/paths/panel-files.ts says where. */
+/** The paths are defined in firmware-config/panel-files.ts. */
 export interface RecordingFiles {
   readonly recordings: string;
   readonly recordingsIndex: string;
 }
 
-/** Call control and the relay are other users; whoever calls the hospital hears it anyway. */
+/**
+ * World-readable, because call control and rtpengine run as other users. Prompts are not secret: every caller hears
+ * them.
+ */
 const READABLE = 0o644;
 
 export class RecordingFolder implements RecordingFolderPort {
@@ -40,14 +43,14 @@ export class RecordingFolder implements RecordingFolderPort {
   }
 
   put(sha256: string, wav: Buffer): Promise<void> {
-    return writeWhole(this.#pathOf(sha256), wav);
+    return writeAtomically(this.#pathOf(sha256), wav);
   }
 
   remove(sha256: string): Promise<void> {
     return rm(this.#pathOf(sha256), { force: true });
   }
 
-  async cameAtMs(sha256: string): Promise<number> {
+  async storedAtMs(sha256: string): Promise<number> {
     return (await stat(this.#pathOf(sha256))).mtimeMs;
   }
 
@@ -57,13 +60,13 @@ export class RecordingFolder implements RecordingFolderPort {
         Record<string, string>
       >;
     } catch {
-      // None was ever replaced, or the disk has lost it: it is made anew from the store.
+      // No prompt has been replaced, or the file is lost. It is rebuilt from the store.
       return {};
     }
   }
 
   writeIndex(index: Readonly<Record<string, string>>): Promise<void> {
-    return writeWhole(this.#files.recordingsIndex, Buffer.from(JSON.stringify(index)));
+    return writeAtomically(this.#files.recordingsIndex, Buffer.from(JSON.stringify(index)));
   }
 
   #pathOf(sha256: string): string {
@@ -71,8 +74,8 @@ export class RecordingFolder implements RecordingFolderPort {
   }
 }
 
-/** Either the file from before is there after it, or all of this one. */
-async function writeWhole(path: string, content: Buffer): Promise<void> {
+/** Replaces a file atomically. */
+async function writeAtomically(path: string, content: Buffer): Promise<void> {
   const file = await open(`${path}.new`, 'w', READABLE);
   try {
     await file.writeFile(content);
@@ -80,7 +83,7 @@ async function writeWhole(path: string, content: Buffer): Promise<void> {
   } finally {
     await file.close();
   }
-  // The umask of the service would keep it from them.
+  // The service's umask would otherwise make the file unreadable to other users.
   await chmod(`${path}.new`, READABLE);
   await rename(`${path}.new`, path);
 }

@@ -1,15 +1,15 @@
-/** The rules by which calls are routed, in versions. */
+/** API contract for the versioned routing configuration. */
 import Type, { type Static } from 'typebox';
-import { RoutingDocumentSchema } from '../../../firmware-config/schema/routing.js';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { RoutingConfigSchema } from '../../../firmware-config/schema/routing.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { DOCUMENT_BYTES_MAX, frozen, nullable, strict, type Endpoint } from '../../http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../config-versions/api.js';
 
-/** A document and who brings it; the check of its content, with path and fix, is call control's. */
+/** A routing configuration. Call control validates its content and reports the path and fix of each problem. */
 const document = Type.Unsafe<object>({ type: 'object', description: 'Give a routing document.' });
 
-const RoutingAnswer = versionsOf(RoutingDocumentSchema);
-export type RoutingAnswer = Static<typeof RoutingAnswer>;
+const RoutingResponse = versionsOf(RoutingConfigSchema);
+export type RoutingResponse = Static<typeof RoutingResponse>;
 
 const RouteView = Type.Object({
   kind: Type.String({ description: 'queue, closed or unknown' }),
@@ -60,44 +60,44 @@ const DryRunView = frozen(
 export const ROUTING_API = {
   'GET /api/routing': {
     summary: 'The routing that is active, and all versions',
-    access: [...RUNS_SITE, 'supervisor', 'auditor'],
-    response: RoutingAnswer,
-    isPassedOn: true,
+    access: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+    response: RoutingResponse,
+    isPassThrough: true,
   },
   'POST /api/routing/versions': {
     summary: 'Propose a routing document',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     bodyBytesMax: DOCUMENT_BYTES_MAX,
     body: Type.Object({ document }, strict),
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/routing/versions/:version/dry-run': {
     summary: 'Begin to look what a version would have changed for the calls of the last 30 days',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params: Type.Object({ version }, strict),
     response: DryRunView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'GET /api/routing/dry-run': {
     summary: 'How far the last dry run of this node is, and what it has found; null when there was none',
-    access: [...RUNS_SITE, 'supervisor', 'auditor'],
+    access: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
     response: Type.Object({ dryRun: nullable(DryRunView) }),
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/routing/versions/:version/activate': {
     summary: 'Activate a version; refused when somebody else has activated another one meanwhile',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params: Type.Object({ version }, strict),
     query: insteadOf,
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/routing/roll-back': {
     summary: 'Back to the version before; refused when somebody else has activated another one meanwhile',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     query: insteadOf,
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

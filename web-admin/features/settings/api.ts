@@ -1,7 +1,7 @@
-/** How the hospital serves its callers, in versions; and what the site was set up with. */
+/** API contract for the versioned call-handling settings and the site's fixed setup. */
 import Type, { type Static } from 'typebox';
 import { SettingsSchema, type Settings } from '../../../firmware-config/schema/settings.js';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { DOCUMENT_BYTES_MAX, strict, VIEWERS, type Endpoint } from '../../http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../config-versions/api.js';
 
@@ -16,8 +16,8 @@ export const SettingsView = Type.Object({
 });
 export type SettingsView = Static<typeof SettingsView>;
 
-const SettingsAnswer = versionsOf(SettingsSchema);
-export type SettingsAnswer = Static<typeof SettingsAnswer>;
+const SettingsResponse = versionsOf(SettingsSchema);
+export type SettingsResponse = Static<typeof SettingsResponse>;
 
 export const SETTINGS_API = {
   'GET /api/settings': {
@@ -27,37 +27,37 @@ export const SETTINGS_API = {
   },
   'GET /api/settings/versions': {
     summary: 'How callers are served: the settings that are active, and all versions',
-    access: [...RUNS_SITE, 'supervisor', 'auditor'],
-    response: SettingsAnswer,
-    isPassedOn: true,
+    access: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+    response: SettingsResponse,
+    isPassThrough: true,
   },
   'POST /api/settings/versions': {
     summary: 'Propose settings',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     bodyBytesMax: DOCUMENT_BYTES_MAX,
     body: Type.Object(
       {
-        /** The check of its content, with path and fix, is call control's. */
+        /** Call control validates the content and reports the path and fix of each problem. */
         document: Type.Unsafe<Settings>({ type: 'object', description: 'Give a settings document.' }),
       },
       strict,
     ),
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/settings/versions/:version/activate': {
     summary: 'Activate a version; refused when somebody else has activated another one meanwhile',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params: Type.Object({ version }, strict),
     query: insteadOf,
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/settings/roll-back': {
     summary: 'Back to the version before; refused when somebody else has activated another one meanwhile',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     query: insteadOf,
     response: VersionView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -1,6 +1,6 @@
-/** Paths of fields as the server names them: `words[2].action.departmentId`, `roles.0`. Pure. */
+/** Parses the server's field paths, such as `words[2].action.departmentId` or `roles.0`. Pure. */
 
-/** `words[2].action` -> `['words', 2, 'action']` */
+/** Splits a path: `words[2].action` becomes `['words', 2, 'action']`. */
 export function partsOf(path: string): (string | number)[] {
   return path
     .split(/[.[\]]+/)
@@ -17,10 +17,11 @@ function findNearest(parts: Name, names: readonly Name[]): Name | undefined {
 }
 
 /**
- * The field of a form at which it is said: `roles.0` at `roles`, and in a form for one row of a document
- * `callTakers[3].account` at `account`. @returns undefined when the form has none for it
+ * Finds the form field on which to show a problem: `roles` for `roles.0`, or `skills` for `seats[3].skills` in a form
+ * that edits one row.
+ * @returns Undefined if the form has no matching field.
  */
-export function findPlace(path: string, names: readonly Name[]): Name | undefined {
+export function findFormField(path: string, names: readonly Name[]): Name | undefined {
   const parts = partsOf(path);
   const isOfRow = typeof parts[1] === 'number';
   return findNearest(parts, names) ?? (isOfRow ? findNearest(parts.slice(2), names) : undefined);

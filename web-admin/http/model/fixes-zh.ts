@@ -1,10 +1,10 @@
 /**
- * What to write instead, in Chinese: documents and requests are checked with sentences in English (a field's `description`,
- * `fix` of a problem). `*` stands for whatever is there, and comes back as $1, $2 ... Pure.
+ * Chinese translations of the English validation hints, which are a field's `description` or a problem's `fix`. A `*`
+ * matches any text, which is inserted as $1, $2 and so on. Pure.
  */
 
 const FIXES: Readonly<Record<string, string>> = {
-  // Of any form.
+  // General.
   'Remove it.': '请删除该项。',
   'Write true or false.': '请填写 true 或 false。',
   'Use true or false.': '请填写 true 或 false。',
@@ -27,7 +27,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Remove one of the two: the second would never be asked.': '两项重复，请删除其中一项：后一项永远不会生效。',
   'Did you mean "*"? Otherwise remove it.': '是否应为“$1”？否则请删除。',
   'Remove it; known keys are *.': '请删除该项；可用的键有 $1。',
-  // Accounts and logging in.
+  // Accounts and login.
   'Give 2 to 32 letters, digits, ".", "_" or "-", beginning with a letter or digit.':
     '请填写 2 至 32 个字母、数字、“.”“_”或“-”，以字母或数字开头。',
   'Give a password of 12 to 128 characters.': '密码须为 12 至 128 个字符。',
@@ -66,7 +66,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Give the name of a prompt.': '请填写语音提示的名称。',
   'Send the file as audio/wav.': '请以 audio/wav 格式发送文件。',
   'Give the SHA-256 in hexadecimal.': '请填写十六进制的 SHA-256。',
-  // Seats and people.
+  // Seats and agents.
   'List the seats, at least one.': '请至少列出一个坐席。',
   'Name the seat with a-z, 0-9 and "-", beginning with a letter.':
     '坐席编号只能用 a-z、0-9 和“-”，以字母开头。',
@@ -103,7 +103,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Give at most * digits, or raise numberPlan.shortDigitsMax.':
     '最多 $1 位；需要更长时请先调大 numberPlan.shortDigitsMax。',
   'Name one of *, or leave it out.': '请从 $1 中选择，或留空。',
-  // How callers are served.
+  // Call-handling settings.
   'Use "longestIdle", "fewestCalls" or "ringAll".': '请选择分配方式：空闲最久、接听最少或同时振铃。',
   'List queues that differ from the defaults, one for a department.': '每个科室最多一条排队设置。',
   'Give whole milliseconds from * to *.': '请填写 $1 至 $2 之间的整数（毫秒）。',
@@ -182,7 +182,10 @@ const PATTERNS: readonly Pattern[] = Object.entries(FIXES)
     chinese,
   }));
 
-/** @returns undefined for a sentence that nobody has translated */
+/**
+ * Translates a validation hint.
+ * @returns Undefined if there is no translation.
+ */
 export function fixInChinese(fix: string): string | undefined {
   if (Object.hasOwn(FIXES, fix)) return FIXES[fix];
   const pattern = PATTERNS.find(({ matches }) => matches.test(fix));

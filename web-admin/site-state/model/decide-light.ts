@@ -1,16 +1,19 @@
-/** The worst news of the site in one word, for the light on every page. Pure. */
-import type { LivePicture } from '../site-snapshot.js';
+/** Summarises the site's most severe condition for the status light on every page. Pure. */
+import type { SiteSnapshot } from '../site-snapshot.js';
 
-export type Light =
-  /** Nobody hears of the site now. */
+export type StatusLight =
+  /** No live data is available. */
   | { readonly mood: 'unknown' }
-  /** They wait; long before that is an alarm, it is the only thing that matters. */
+  /** Emergency calls are waiting. This takes precedence at once, long before it becomes an alarm. */
   | { readonly mood: 'emergency'; readonly count: number; readonly sinceWallMs: number }
   | { readonly mood: 'bad' | 'warn'; readonly count: number }
   | { readonly mood: 'good' };
 
-/** @param picture undefined unless it is live */
-export function decideLight(picture: LivePicture | undefined): Light {
+/**
+ * Returns the state of the status light.
+ * @param picture The site snapshot, or undefined if it is not live.
+ */
+export function decideLight(picture: SiteSnapshot | undefined): StatusLight {
   if (picture === undefined) return { mood: 'unknown' };
   const { emergencies, alarms, atWallMs } = picture;
   const { waiting, oldestWallMs } = emergencies;

@@ -1,26 +1,26 @@
-/** Which queues stand on the wall board, where nobody can scroll. Pure. */
-import type { PictureQueue } from '../site-snapshot.js';
+/** Selects the queues for the wall board, which cannot be scrolled. Pure. */
+import type { SnapshotQueue } from '../site-snapshot.js';
 
-/** Two rows of cards: a third would leave no room for the chart. */
+/** Two rows of cards. A third would leave no room for the chart. */
 const CARDS_MAX = 10;
 
 export interface WallQueues {
-  readonly shown: readonly PictureQueue[];
-  /** Besides those. */
+  readonly shown: readonly SnapshotQueue[];
+  /** Totals of the queues that are not shown. */
   readonly others: { readonly count: number; readonly waiting: number };
 }
 
-/** Emergencies first, then whoever waits longest. */
-function compareUrgency(one: PictureQueue, other: PictureQueue): number {
-  const sinceOf = ({ oldestWallMs }: PictureQueue): number => oldestWallMs ?? Number.MAX_VALUE;
+/** Orders queues with emergencies first, then by longest wait. */
+function compareUrgency(one: SnapshotQueue, other: SnapshotQueue): number {
+  const sinceOf = ({ oldestWallMs }: SnapshotQueue): number => oldestWallMs ?? Number.MAX_VALUE;
   return Number(other.emergencies > 0) - Number(one.emergencies > 0) || sinceOf(one) - sinceOf(other);
 }
 
-/** As long as there is room for all, each keeps its place. */
-export function decideWallQueues(queues: readonly PictureQueue[]): WallQueues {
+/** Keeps the configured order if all queues fit, and otherwise shows the most urgent ones. */
+export function decideWallQueues(queues: readonly SnapshotQueue[]): WallQueues {
   if (queues.length <= CARDS_MAX) return { shown: queues, others: { count: 0, waiting: 0 } };
   const sorted = queues.toSorted(compareUrgency);
-  // One card tells of them.
+  // The last card summarises the remaining queues.
   const others = sorted.splice(CARDS_MAX - 1);
   const waiting = others.reduce((sum, queue) => sum + queue.waiting, 0);
   return { shown: sorted, others: { count: others.length, waiting } };

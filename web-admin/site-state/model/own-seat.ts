@@ -1,49 +1,56 @@
-/** Who in the panel sits at which seat, and for whom. Pure. */
+/** Links panel accounts to agents and seats. Pure. */
 import type { CallHandlers } from '../../../cluster/store/cdr/cdr-read-port.js';
 import { isInScope, type CallerScope } from '../../auth/model/roles.js';
 import type { Directory } from '../directory.js';
-import type { LivePicture, PictureCall, PictureSeat } from '../site-snapshot.js';
+import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
 
-type CallTaker = Directory['callTakers'][number];
+type Agent = Directory['agents'][number];
 
-/** @param account its name, in lower case as all are. @returns undefined for an account that is no call-taker's */
-export function findCallTaker({ callTakers }: Directory, account: string): CallTaker | undefined {
-  // The telephony document has it as somebody has typed it.
-  return callTakers.find((one) => one.account?.toLowerCase() === account);
+/**
+ * Finds the agent linked to an account.
+ * @param account The account name, which is always lower case.
+ * @returns Undefined if the account is not linked to an agent.
+ */
+export function findAgent({ agents }: Directory, account: string): Agent | undefined {
+  // The telephony configuration stores the name as it was typed.
+  return agents.find((one) => one.account?.toLowerCase() === account);
 }
 
 export function findOwnSeat(
   directory: Directory,
-  { seats }: Pick<LivePicture, 'seats'>,
+  { seats }: Pick<SiteSnapshot, 'seats'>,
   account: string,
-): PictureSeat | undefined {
-  const own = findCallTaker(directory, account);
-  const taken = seats.filter(({ callTakerId }) => callTakerId === own?.id);
-  // The call at a phone that has died ends later than she logs in at another.
+): SnapshotSeat | undefined {
+  const own = findAgent(directory, account);
+  const taken = seats.filter(({ agentId }) => agentId === own?.id);
+  // The agent may log in at another phone before the call at a failed phone has ended.
   return taken.find(({ isLeaving }) => !isLeaving) ?? taken[0];
 }
 
-/** People and phones of the departments: what they dial themselves is in no queue, and belongs to no department. */
-export function handlersOf({ callTakers, seats }: Directory, scope: CallerScope): CallHandlers {
-  const areOf = (all: Directory['callTakers'] | Directory['seats']): readonly string[] =>
+/**
+ * Returns the agents and seats of the departments in scope. Calls that they dial pass through no queue and so have no
+ * department.
+ */
+export function handlersOf({ agents, seats }: Directory, scope: CallerScope): CallHandlers {
+  const areOf = (all: Directory['agents'] | Directory['seats']): readonly string[] =>
     all.filter(({ departments }) => departments.some((id) => isInScope(scope, id))).map(({ id }) => id);
-  return { callTakers: areOf(callTakers), seats: areOf(seats) };
+  return { agents: areOf(agents), seats: areOf(seats) };
 }
 
-/** Somebody else answers calls there, or does as soon as the one that he writes up is done. */
-export function isWorkedAt(
-  { seats }: Pick<LivePicture, 'seats'>,
+/** Returns true if another agent is taking calls at the seat, or will again after wrap-up. */
+export function isOccupiedByOther(
+  { seats }: Pick<SiteSnapshot, 'seats'>,
   seatId: string,
-  callTakerId: string,
+  agentId: string,
 ): boolean {
   const seat = seats.find((one) => one.seatId === seatId);
-  const by = seat?.callTakerId ?? callTakerId;
-  return by !== callTakerId && seat?.state !== 'notReady';
+  const by = seat?.agentId ?? agentId;
+  return by !== agentId && seat?.state !== 'notReady';
 }
 
-/** It talks with the seat, or rings there. */
+/** Returns true if the call is connected to the seat or ringing there. */
 export function isAtSeat(
-  { caller, other, ringingSeatIds }: PictureCall,
+  { caller, other, ringingSeatIds }: SnapshotCall,
   seatId: string | undefined,
 ): boolean {
   if (seatId === undefined) return false;

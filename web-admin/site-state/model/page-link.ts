@@ -1,49 +1,54 @@
 /**
- * The way of an open page to the panel, and until when what it shows was so. One stream; when the node that serves it dies,
- * the stream is opened anew at the same host name until another node answers. Invariant: whatever becomes of the stream,
- * three seconds without a word are called lost, since the moment of the last word.
+ * Manages a page's event stream and tracks how current its data is. When the serving node fails, the stream is reopened
+ * at the same host name until another node responds. Invariant: after three seconds without an event the link is
+ * reported as lost, dated from the last event, whatever the state of the stream.
  *
- * A page that nobody sees gives its stream back: a browser has six connections to a host, and every tab would keep one.
+ * A hidden page closes its stream, because browsers allow six connections per host and every tab would hold one.
  */
-import type { LivePicture } from '../site-snapshot.js';
+import type { SiteSnapshot } from '../site-snapshot.js';
 
 export interface PageState {
-  /** Undefined before the first. */
-  readonly picture: LivePicture | undefined;
-  /** open: what is shown is so. opening: its first word is awaited. lost: what is shown was so at `heardAtWallMs`. */
+  /** Undefined until the first snapshot arrives. */
+  readonly picture: SiteSnapshot | undefined;
+  /**
+   * `open`: the data is live. `opening`: waiting for the first event. `lost`: the data was current at `heardAtWallMs`.
+   */
   readonly link: 'opening' | 'open' | 'lost';
-  /** When the last word came, by the clock of the nodes; before the first: since when one is awaited. */
+  /** Node time of the last event. Before the first event, the time at which waiting began. */
   readonly heardAtWallMs: number;
-  /** What this browser's clock has to be added to be the nodes'. */
+  /** Offset to add to the browser's clock to get node time. */
   readonly skewMs: number;
-  /** The node before the one that serves now, when that has changed in the last minutes. */
+  /** The previous serving node, if it changed in the last few minutes. */
   readonly servedBefore: string | undefined;
-  /** The panel has ended the stream, or refuses to open one: the session may be over. */
+  /** The panel has ended or rejected the stream, so the session may have expired. */
   readonly isRefused: boolean;
 }
 
 export type StreamEvent = 'picture' | 'beat' | 'over';
 
 export interface PageStream {
-  /** It was answered, and not with a stream; one without an answer is tried again by the browser. */
+  /**
+   * True if the server responded with something other than a stream. The browser itself retries when there is no
+   * response.
+   */
   readonly isRefused: boolean;
   close(): void;
 }
 
 export interface PageLinkOptions {
-  readonly open: (hear: (event: StreamEvent, data: string) => void) => PageStream;
-  /** Of this browser's wall clock. */
+  readonly open: (onEvent: (event: StreamEvent, data: string) => void) => PageStream;
+  /** The browser's wall clock. */
   readonly nowMs: () => number;
   readonly isSeen: () => boolean;
   readonly onChange: () => void;
 }
 
-/** Beats come every second. */
-const SILENT_MS_MAX = 3000;
+/** Heartbeats arrive every second. */
+const SILENCE_TIMEOUT_MS = 3000;
 const REOPEN_MS = 700;
-/** Whoever goes to another tab and comes back finds it as if he had stayed. */
-const UNSEEN_MS_MAX = 30_000;
-/** Who comes to the screen because something has happened still learns of it. */
+/** A page keeps its stream for this long while hidden, so that a brief tab switch causes no interruption. */
+const HIDDEN_TIMEOUT_MS = 30_000;
+/** How long a change of serving node is shown, so that a user who arrives later still sees it. */
 const MOVED_MS_SHOWN = 5 * 60_000;
 
 const NOTHING: PageState = {
@@ -60,7 +65,7 @@ export class PageLink {
   #state = NOTHING;
   #stream: PageStream | undefined;
   #openedAtMs = 0;
-  /** When the last word came, or was first awaited. */
+  /** Browser time of the last event, or of the start of waiting. */
   #heardAtMs = 0;
   #seenAtMs = 0;
   #movedAtMs = 0;
@@ -76,7 +81,7 @@ export class PageLink {
   start(): void {
     this.#seenAtMs = this.#options.nowMs();
     this.#set({ heardAtWallMs: this.#seenAtMs });
-    this.#await();
+    this.#connect();
   }
 
   stop(): void {
@@ -85,35 +90,41 @@ export class PageLink {
     this.#set(NOTHING);
   }
 
-  /** There is a session all the same: the stream ends with the token that it was opened with. */
+  /**
+   * Reopens a rejected stream after the session has been found valid. A stream ends when the token that opened it
+   * expires.
+   */
   reopen(): void {
     if (this.#state.isRefused) this.#open();
   }
 
-  /** To be called twice a second: a node that lost its power sends no end of a connection, silence is what tells. */
-  look(): void {
+  /**
+   * Checks the connection; call it twice a second. A node that loses power does not close its connections, so silence
+   * is the only sign of failure.
+   */
+  poll(): void {
     const nowMs = this.#options.nowMs();
     if (this.#options.isSeen()) this.#seenAtMs = nowMs;
     const isOldNews = Math.abs(nowMs - this.#movedAtMs) > MOVED_MS_SHOWN;
     if (isOldNews && this.#state.servedBefore !== undefined) this.#set({ servedBefore: undefined });
-    if (nowMs - this.#seenAtMs > UNSEEN_MS_MAX) {
+    if (nowMs - this.#seenAtMs > HIDDEN_TIMEOUT_MS) {
       this.#stream?.close();
       this.#stream = undefined;
-    } else if (this.#stream === undefined) this.#await();
-    else this.#judge(this.#stream, nowMs);
+    } else if (this.#stream === undefined) this.#connect();
+    else this.#checkStream(this.#stream, nowMs);
   }
 
-  #judge(stream: PageStream, nowMs: number): void {
-    // A clock that was set back says nothing, and must not make an old word a new one.
-    const isSilent = Math.abs(nowMs - this.#heardAtMs) > SILENT_MS_MAX;
+  #checkStream(stream: PageStream, nowMs: number): void {
+    // Use the absolute difference, so that setting the clock back cannot make an old event look recent.
+    const isSilent = Math.abs(nowMs - this.#heardAtMs) > SILENCE_TIMEOUT_MS;
     const openMs = Math.abs(nowMs - this.#openedAtMs);
     if (isSilent && this.#state.link !== 'lost') this.#set({ link: 'lost' });
     if (stream.isRefused && !this.#state.isRefused && openMs > REOPEN_MS) this.#set({ isRefused: true });
-    else if (isSilent && openMs > SILENT_MS_MAX) this.#open();
+    else if (isSilent && openMs > SILENCE_TIMEOUT_MS) this.#open();
   }
 
-  /** What stands there is old, and nobody knows yet whether it is cut off. */
-  #await(): void {
+  /** Opens a stream and marks the data as stale, without yet reporting the link as lost. */
+  #connect(): void {
     this.#heardAtMs = this.#options.nowMs();
     this.#set({ link: 'opening' });
     this.#open();
@@ -123,31 +134,31 @@ export class PageLink {
     this.#stream?.close();
     this.#openedAtMs = this.#options.nowMs();
     this.#stream = this.#options.open((event, data) => {
-      this.#hear(event, data);
+      this.#onEvent(event, data);
     });
     if (this.#state.isRefused) this.#set({ isRefused: false });
   }
 
-  #hear(event: StreamEvent, data: string): void {
+  #onEvent(event: StreamEvent, data: string): void {
     if (event === 'over') this.#set({ isRefused: true });
-    else if (event === 'beat') this.#set(this.#heard(Number(data)));
-    else this.#take(JSON.parse(data) as Partial<LivePicture>);
+    else if (event === 'beat') this.#set(this.#markAlive(Number(data)));
+    else this.#applySnapshot(JSON.parse(data) as Partial<SiteSnapshot>);
   }
 
-  #heard(atWallMs: number | undefined): Partial<PageState> {
+  #markAlive(atWallMs: number | undefined): Partial<PageState> {
     const nowMs = this.#options.nowMs();
     this.#heardAtMs = nowMs;
     const skewMs = atWallMs === undefined ? this.#state.skewMs : atWallMs - nowMs;
     return { link: 'open', skewMs, heardAtWallMs: nowMs + skewMs };
   }
 
-  #take(part: Partial<LivePicture>): void {
+  #applySnapshot(part: Partial<SiteSnapshot>): void {
     const before = this.#state.picture;
     const hasMoved = before !== undefined && part.node !== undefined && part.node !== before.node;
     if (hasMoved) this.#movedAtMs = this.#options.nowMs();
     this.#set({
-      picture: { ...before, ...part } as LivePicture,
-      ...this.#heard(part.atWallMs),
+      picture: { ...before, ...part } as SiteSnapshot,
+      ...this.#markAlive(part.atWallMs),
       ...(hasMoved ? { servedBefore: before.node } : {}),
     });
   }

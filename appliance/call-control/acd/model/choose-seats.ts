@@ -1,15 +1,17 @@
-/** Which seats ring for a call, of those that ring for nobody. Pure; the order of the seats given does not matter. */
+/**
+ * Chooses which of the seats that are not ringing should ring for a call. Pure; the order of the input does not matter.
+ */
 import type { DispatchStrategy } from './dispatch-settings.js';
 import type { QueueEntry } from './queue-entry.js';
 import { isFree, type Seat } from './seat.js';
 
-/** Emergencies are taken whatever a seat has learned. */
+/** Whether the seat has all required skills. Not applied to emergencies. */
 function isSkilled(seat: Seat, entry: QueueEntry): boolean {
   return entry.skills.every((skill) => (seat.skills[skill] ?? 0) > 0);
 }
 
 function isPassedOver(seat: Seat, entry: QueueEntry, nowWallMs: number): boolean {
-  return (entry.passedOver[seat.seatId] ?? -Infinity) > nowWallMs;
+  return (entry.skippedUntil[seat.seatId] ?? -Infinity) > nowWallMs;
 }
 
 function skillOf(seat: Seat, entry: QueueEntry): number {
@@ -26,15 +28,15 @@ function compareSeats(a: Seat, b: Seat, entry: QueueEntry, strategy: DispatchStr
 
 export interface Choice {
   readonly entry: QueueEntry;
-  /** Those that ring for nobody. */
+  /** Seats that are not ringing. */
   readonly seats: readonly Seat[];
   readonly strategy: DispatchStrategy;
-  /** Of the seats that take emergencies so many may ring for ordinary calls. */
+  /** How many emergency-capable seats may ring for ordinary calls. */
   readonly spare: number;
   readonly nowWallMs: number;
 }
 
-/** Emergency seats beyond the reserve. */
+/** Counts the free emergency seats beyond the reserve. */
 export function countSpare(seats: readonly Seat[], reserve: number): number {
   const free = seats.filter((seat) => isFree(seat) && seat.takesEmergencies);
   return Math.max(0, free.length - reserve);
@@ -46,8 +48,8 @@ export function isOrdinarySeatFree(seats: readonly Seat[], spare: number): boole
 }
 
 /**
- * For an ordinary call.
- * @returns the seats to ring: all with `ringAll`, else one; none when it has to wait
+ * Chooses seats for an ordinary call.
+ * @returns All eligible seats with `ringAll`, otherwise one; none if the call must wait.
  */
 export function chooseSeats({ entry, seats, strategy, spare, nowWallMs }: Choice): readonly Seat[] {
   const fitting = seats.filter(
@@ -65,7 +67,7 @@ export function chooseSeats({ entry, seats, strategy, spare, nowWallMs }: Choice
   return strategy === 'ringAll' ? all : all.slice(0, 1);
 }
 
-/** For an emergency: of the seats that are free the one that has been idle for longest. */
+/** Chooses the longest-idle free seat for an emergency. */
 export function chooseEmergencySeat(
   entry: QueueEntry,
   seats: readonly Seat[],
@@ -76,7 +78,7 @@ export function chooseEmergencySeat(
     .sort((a, b) => compareSeats(a, b, entry, 'longestIdle'))[0];
 }
 
-/** For an emergency that nobody has answered: everybody who is there and in no call, ready or not. */
+/** Chooses seats for an unanswered emergency: every reachable, logged-in seat that is not in a call, ready or not. */
 export function chooseAllSeats(
   entry: QueueEntry,
   seats: readonly Seat[],

@@ -1,8 +1,8 @@
-/** The state of the queues while one event is worked on: a copy that is changed, with what is to be done about it. */
+/** A mutable working copy of the ACD state, plus the effects collected while one event is processed. */
 import { countSpare } from './choose-seats.js';
 import type { DepartmentSettings, DispatchSettings } from './dispatch-settings.js';
 import type {
-  Asked,
+  PartnerSeatOffer,
   DispatchEffect,
   DispatchEvent,
   DispatchState,
@@ -23,13 +23,13 @@ export class DispatchDraft {
   readonly effects: DispatchEffect[] = [];
   readonly entries: RecordDraft<QueueEntry>;
   readonly seats: RecordDraft<Seat>;
-  readonly asked: RecordDraft<Asked>;
+  readonly asked: RecordDraft<PartnerSeatOffer>;
   settings: DispatchSettings;
   handling: DispatchState['handling'];
   isTakingOver: boolean;
   isPartnerKnown: boolean;
-  #quietSeats: readonly Seat[] | undefined;
-  #quietSince = 0;
+  #nonRingingSeats: readonly Seat[] | undefined;
+  #cachedAtChange = 0;
 
   constructor(state: DispatchState, nowWallMs: number) {
     this.node = state.node;
@@ -58,7 +58,7 @@ export class DispatchDraft {
     return inOrder(this.entries.values(), this.settings.ageingMs, this.nowWallMs);
   }
 
-  /** In any order. */
+  /** Visits the entries in no particular order. */
   forEach(act: (draft: DispatchDraft, entry: QueueEntry) => void): void {
     for (const entry of this.entries.values()) act(this, entry);
   }
@@ -67,43 +67,48 @@ export class DispatchDraft {
     return this.settings.departments[departmentId];
   }
 
-  /** The caller's media is here: this node alone decides who rings for him. */
+  /** Whether the call's media is on this node, which then alone decides which seats ring for it. */
   isOurs({ mediaNode }: QueueEntry): boolean {
     return mediaNode === this.node;
   }
 
-  /** Those that this node dispatches and that ring for nobody. */
-  quietSeats(): Seat[] {
-    return this.#quiet().filter(({ dispatchNode }) => dispatchNode === this.node);
+  /** Returns the locally dispatched seats that are not ringing. */
+  nonRingingSeats(): Seat[] {
+    return this.#nonRinging().filter(({ dispatchNode }) => dispatchNode === this.node);
   }
 
-  /** Those that the partner dispatches and that ring for nobody, as far as it is known here. */
-  quietPartnerSeats(): Seat[] {
-    return this.#quiet().filter(({ dispatchNode }) => dispatchNode !== this.node);
+  /** Returns the partner's seats that are not known to be ringing. */
+  nonRingingPartnerSeats(): Seat[] {
+    return this.#nonRinging().filter(({ dispatchNode }) => dispatchNode !== this.node);
   }
 
-  /** Those that ring for nobody and may ring for a caller of ours: the partner's too, as long as it tells of them. */
-  quietSeatsInReach(): readonly Seat[] {
-    return this.isPartnerKnown ? this.#quiet() : this.quietSeats();
+  /** Returns the non-ringing seats available to local callers, including the partner's while it is in sync. */
+  reachableNonRingingSeats(): readonly Seat[] {
+    return this.isPartnerKnown ? this.#nonRinging() : this.nonRingingSeats();
   }
 
-  /** Seats for emergencies that ordinary calls may take. Both nodes keep one reserve; each its own when nothing links them. */
+  /**
+   * Counts the emergency seats that ordinary calls may use. The nodes share one reserve, or keep one each while the
+   * link is down.
+   */
   countSpare(): number {
-    return countSpare(this.quietSeatsInReach(), this.settings.reserve);
+    return countSpare(this.reachableNonRingingSeats(), this.settings.reserve);
   }
 
-  /** Looked for again only when something has changed: hundreds of calls that ring ask for it one after the other. */
-  #quiet(): readonly Seat[] {
+  /** Cached until something changes, because hundreds of ringing calls query it in turn. */
+  #nonRinging(): readonly Seat[] {
     const { entries, seats, asked } = this;
     const changes = entries.changes + seats.changes + asked.changes;
-    if (this.#quietSeats === undefined || this.#quietSince !== changes) {
+    if (this.#nonRingingSeats === undefined || this.#cachedAtChange !== changes) {
       const ringing = new Set<string>();
       for (const { offer } of entries.values())
         for (const seatId of offer?.seatIds ?? []) ringing.add(seatId);
-      this.#quietSeats = seats.values().filter(({ seatId }) => !ringing.has(seatId) && !asked.has(seatId));
-      this.#quietSince = changes;
+      this.#nonRingingSeats = seats
+        .values()
+        .filter(({ seatId }) => !ringing.has(seatId) && !asked.has(seatId));
+      this.#cachedAtChange = changes;
     }
-    return this.#quietSeats;
+    return this.#nonRingingSeats;
   }
 
   findByOffer(offerId: string): QueueEntry | undefined {
@@ -111,20 +116,23 @@ export class DispatchDraft {
     return undefined;
   }
 
-  /** The call for which the seat rings. */
+  /** Returns the entry for which the seat is ringing. */
   findRinging(seatId: string): QueueEntry | undefined {
     for (const entry of this.entries.values()) if (entry.offer?.seatIds.includes(seatId)) return entry;
     return undefined;
   }
 
-  /** Where emergencies ring, of both nodes. */
+  /** Returns the seats on both nodes that are ringing for emergencies. */
   urgentSeats(): ReadonlySet<string> {
     const urgent = this.entries.values().filter(({ emergency }) => emergency !== undefined);
     return new Set(urgent.flatMap(({ offer }) => offer?.seatIds ?? []));
   }
 
-  /** An emergency rings there: ordinary calls of ours do not. The partner does the same with its own. */
-  makeWay(seatId: string): void {
+  /**
+   * Withdraws local ordinary offers from a seat that is ringing for an emergency. The partner does the same for its
+   * own.
+   */
+  preemptOrdinaryOffers(seatId: string): void {
     for (const other of this.entries.values())
       if (
         other.emergency === undefined &&
@@ -145,14 +153,14 @@ export class DispatchDraft {
     if (seat !== undefined) this.seats.set(seatId, { ...seat, ...changes });
   }
 
-  /** A seat that cannot ring any more gives its call back; the partner does that for its own callers. */
-  quieten(seat: Seat): void {
+  /** Withdraws a local offer from a seat that can no longer ring. The partner does the same for its own. */
+  withdrawIfUnavailable(seat: Seat): void {
     const ringing = this.findRinging(seat.seatId);
     if (ringing === undefined || !this.isOurs(ringing)) return;
     if (!canRing(seat, ringing.emergency !== undefined)) this.withdraw(ringing, seat.seatId, 'seatGone');
   }
 
-  /** What a seat did that rang for a caller of ours; the node that dispatches it hears of it. */
+  /** Records the outcome of ringing a seat for a local caller and reports it to the node that dispatches the seat. */
   noteOutcome(seatId: string, outcome: SeatOutcome): void {
     const seat = this.seats.get(seatId);
     if (seat === undefined) return;
@@ -165,34 +173,37 @@ export class DispatchDraft {
     if (outcome === 'answered')
       this.setSeat(seatId, { state: 'talking', unanswered: 0, callsTaken: seat.callsTaken + 1 });
     else if (outcome === 'refused') this.setSeat(seatId, { unanswered: 0, idleSinceWallMs: this.nowWallMs });
-    else if (outcome === 'noAnswer' || !this.#isStillDialling(seat)) this.#noteSilence(seat);
+    else if (outcome === 'noAnswer' || !this.#isStillDialling(seat)) this.#recordMiss(seat);
   }
 
-  /** Picked up to dial, a phone refuses all who wait, one after the other: that counts once. */
+  /** A phone that is off-hook to dial rejects every waiting call in turn; that counts as a single miss. */
   #isStillDialling({ unanswered, idleSinceWallMs }: Seat): boolean {
     return unanswered > 0 && this.nowWallMs - idleSinceWallMs < DIALLING_MS_MAX;
   }
 
-  /** The seat goes behind all others; one that is silent again and again is taken out. */
-  #noteSilence({ seatId, unanswered, state, dispatchNode }: Seat): void {
+  /** Moves a seat that did not answer to the back of the idle order, and makes it not ready after repeated misses. */
+  #recordMiss({ seatId, unanswered, state, dispatchNode }: Seat): void {
     this.setSeat(seatId, { unanswered: unanswered + 1, idleSinceWallMs: this.nowWallMs });
     if (unanswered + 1 < this.settings.unansweredMax || state !== 'ready') return;
     this.setSeat(seatId, { state: 'notReady', reason: 'noAnswer' });
-    if (dispatchNode === this.node) this.effects.push({ kind: 'seatSilent', seatId });
+    if (dispatchNode === this.node) this.effects.push({ kind: 'seatMissedCalls', seatId });
   }
 
   /**
-   * A phone that is always busy must not be asked on and on.
-   * @param forMs undefined: for the time of one ring
+   * Skips a seat for this call for a while, so that a phone that is always busy is not retried continuously.
+   * @param forMs Defaults to the duration of one ring attempt.
    */
-  passOver(entry: QueueEntry, seatId: string, forMs?: number): QueueEntry {
+  skipSeat(entry: QueueEntry, seatId: string, forMs?: number): QueueEntry {
     const { emergencyRingAllAfterMs } = this.settings;
     const ringMs = entry.emergency === undefined ? this.departmentOf(entry)?.ringMs : emergencyRingAllAfterMs;
     const untilWallMs = this.nowWallMs + (forMs ?? ringMs ?? emergencyRingAllAfterMs);
-    return this.put(entry, { passedOver: { ...entry.passedOver, [seatId]: untilWallMs } });
+    return this.put(entry, { skippedUntil: { ...entry.skippedUntil, [seatId]: untilWallMs } });
   }
 
-  /** Seats that are free ring for a call that has no offer. @param ringMs undefined: for as long as it takes */
+  /**
+   * Creates an offer to these seats for a call that has none.
+   * @param ringMs The ring timeout; undefined for no timeout.
+   */
   ring(entry: QueueEntry, seats: readonly Seat[], ringMs: number | undefined): void {
     if (seats.length === 0) return;
     const offersMade = entry.offersMade + 1;
@@ -205,7 +216,7 @@ export class DispatchDraft {
     this.addSeats(this.put(entry, { offersMade }), offer, seats);
   }
 
-  /** More seats ring for the same offer. */
+  /** Adds seats to an existing offer. */
   addSeats(entry: QueueEntry, offer: Offer, seats: readonly Seat[]): void {
     const { callId } = entry;
     const { offerId } = offer;
@@ -214,7 +225,7 @@ export class DispatchDraft {
     for (const seatId of added) this.effects.push({ kind: 'offer', offerId, callId, seatId });
   }
 
-  /** It does not ring for the call any more, and nobody has to tell it. */
+  /** Removes a seat that has already stopped ringing from the offer, without a `withdraw` effect. */
   withoutSeat(entry: QueueEntry, seatId: string): QueueEntry {
     const { offer } = entry;
     if (offer === undefined) return entry;
@@ -222,7 +233,7 @@ export class DispatchDraft {
     return this.put(entry, { offer: seatIds.length === 0 ? undefined : { ...offer, seatIds } });
   }
 
-  /** It shall not ring any more. */
+  /** Withdraws the offer from a seat so that it stops ringing. */
   withdraw(entry: QueueEntry, seatId: string, why: WithdrawReason): QueueEntry {
     const { offer, callId } = entry;
     if (offer === undefined) return entry;

@@ -1,35 +1,36 @@
-/** What a site decides about its queues; part of the configuration, checked there. */
+/** A site's queue settings. They are part of the configuration and are validated there. */
 
 export type DispatchStrategy = 'longestIdle' | 'fewestCalls' | 'ringAll';
 
 export interface DepartmentSettings {
   readonly departmentId: string;
   readonly strategy: DispatchStrategy;
-  /** How long one seat rings while another one is free. */
+  /** How long one seat rings before another free seat is tried. */
   readonly ringMs: number;
-  /** After that the call goes to `overflowTo`, or is ended with an announcement. */
+  /** After this wait the call moves to `overflowTo` or is ended with an announcement. */
   readonly maxWaitMs: number;
   readonly overflowTo: string | undefined;
-  /** Undefined: no callback is offered. */
+  /** The wait after which a callback is offered; undefined to offer none. */
   readonly callbackAfterMs: number | undefined;
-  /** Undefined: the place in the queue is not announced. */
+  /** Interval between position announcements; undefined to disable them. */
   readonly announceEveryMs: number | undefined;
 }
 
 export interface DispatchSettings {
   readonly departments: Readonly<Record<string, DepartmentSettings>>;
-  /** Who waits in a department that is not there any more goes on waiting in this one. */
+  /** The department that receives the queued callers of a department that has been removed. */
   readonly strandedTo: string;
   /**
-   * Seats that ordinary calls leave free for emergencies. One is enough: the first that becomes free anywhere fills
-   * the reserve again (99.6 % of emergencies within 10 s under a threefold surge, against 77 % without).
+   * Number of seats that ordinary calls leave free for emergencies. One is enough, because the next seat to become free
+   * anywhere refills the reserve (99.6 % of emergencies answered within 10 s under a threefold surge, against 77 %
+   * without a reserve).
    */
   readonly reserve: number;
   readonly emergencyRingAllAfterMs: number;
   readonly emergencyOutsideAfterMs: number;
-  /** After so much waiting a call counts as one priority higher, so that none starves. */
+  /** A call's priority rises by one after each such period of waiting, which prevents starvation. */
   readonly ageingMs: number;
-  /** A seat that did not answer so often in a row is set to not ready. */
+  /** A seat that misses this many consecutive calls is set to not ready. */
   readonly unansweredMax: number;
 }
 

@@ -1,53 +1,59 @@
 /**
- * The queues of one dispatching node: who waits, which seats ring for whom. Pure; a partner that has the same entries
- * and seats decides the same.
+ * The ACD state machine of one node: which calls are waiting and which seats ring for them. Pure, so a partner with the
+ * same entries and seats makes the same decisions.
  *
  *                 offered                accepted
- *     waiting ───────────────► offered ───────────► (connected: gone from here)
+ *     waiting ───────────────► offered ───────────► (connected: entry removed)
  *        ▲  ▲                   │  │
- *        │  └── refused, silent ┘  │ 5 s (emergency)
+ *        │  └─ refused, timeout ┘  │ 5 s (emergency)
  *        │                         ▼
- *        │   seats all gone    everywhere ── 15 s ──► everywhere and outside
+ *        │   seats all gone    everywhere ── 15 s ──► everywhere and external
  *        └─────────────────────────┘
- *     no seat can ring for an emergency ── 1 s ──► outside
- *     any state ── caller gone, moved elsewhere, waited too long ──► (gone from here)
+ *     no seat can ring for an emergency ── 1 s ──► external
+ *     any state ── caller gone, moved elsewhere, waited too long ──► (entry removed)
  *
- * - waiting: in its place; `offer` is undefined. Its clock never restarts.
- * - offered: one seat rings, longer than its time while there is no other, or all of a department that rings all; nobody
- *   else is offered these seats.
- * - everywhere: an emergency that its first seat has not taken, or for which nobody is ready: whoever is there and in no call
- *   rings, and ordinary calls make way.
+ * - waiting: queued, with `offer` undefined. The waiting time is never reset.
+ * - offered: one seat rings, beyond its ring time if no other is free, or all seats of a ring-all department. These
+ *   seats get no other offer.
+ * - everywhere: an emergency that its first seat did not answer, or for which no seat is ready. Every logged-in seat
+ *   that is not in a call rings, pre-empting ordinary calls.
  *
- * Two nodes dispatch (ADR 15): each knows the callers of both and offers the seats it dispatches itself to whoever is
- * first of all. The node that has the caller's media decides: it rings its own seats at once, and those of the partner
- * when the partner asks it to (partner-events.ts). Emergencies ring any seat without asking.
+ * Both nodes dispatch (ADR 15). Each knows the callers of both and offers its own seats to the first caller overall.
+ * The node with the caller's media decides: it rings its own seats immediately, and the partner's when the partner
+ * offers them (partner-events.ts). Emergencies ring any seat without asking.
  *
- * An entry with `callback` is a place whose caller has gone and is called back: nothing is said to him and no maximum
- * wait counts; before `dueWallMs` it is passed over.
+ * An entry with `callback` holds the position of a caller who will be called back. It gets no announcements, has no
+ * maximum wait, and is skipped until `dueWallMs`.
  *
- * Promises: a seat rings for one call at a time; a call that nobody took keeps its place; no emergency waits for a
- * seat that rings for an ordinary call; every event, also one that makes no sense any more, gives a state.
+ * Invariants: a seat rings for one call at a time; an unanswered call keeps its position; an emergency never waits for
+ * a seat that is ringing for an ordinary call; every event is handled, even a stale one.
  */
 import { DispatchDraft } from './dispatch-draft.js';
 import type { DispatchSettings } from './dispatch-settings.js';
 import type { DispatchEvent, DispatchState, DispatchStep } from './dispatch-types.js';
 import { withHandlingTime } from './estimate-wait.js';
 import { isAnotherFree, offerCalls } from './offer-calls.js';
-import { applyPartner, forgetAsked, type PartnerEvent } from './partner-events.js';
-import { announcePlace, passEmergency, passTime } from './pass-time.js';
+import { applyPartner, expirePartnerOffers, type PartnerEvent } from './partner-events.js';
+import { announcePosition, escalateEmergency, applyDeadlines } from './queue-deadlines.js';
 import { openEntry, type QueueEntry } from './queue-entry.js';
-import type { Seat, SeatFacts } from './seat.js';
+import type { Seat, SeatUpdate } from './seat.js';
 
-const OUTSIDE_AGAIN_MS = 5000;
-/** A connection is made anew, a relay is back, an old ring is over. */
-const FOR_NOW_MS = 1000;
+const EXTERNAL_RETRY_MS = 5000;
+/**
+ * How long a seat is skipped after a transient failure: enough for a reconnect, an rtpengine restart or a stale ring to
+ * end.
+ */
+const TRANSIENT_SKIP_MS = 1000;
 
 export function openDispatch(node: string, settings: DispatchSettings): DispatchState {
   const nothing = { entries: {}, seats: {}, handling: {}, asked: {} };
   return { node, settings, ...nothing, isTakingOver: false, isPartnerKnown: false };
 }
 
-/** @returns what is to be done, in the order to do it */
+/**
+ * Applies an event to the ACD.
+ * @returns The new state and the effects, in execution order.
+ */
 export function nextDispatchState(
   state: DispatchState,
   event: DispatchEvent,
@@ -55,38 +61,38 @@ export function nextDispatchState(
 ): DispatchStep {
   const draft = new DispatchDraft(state, nowWallMs);
   apply(draft, event);
-  forgetAsked(draft);
-  draft.forEach(passTime);
+  expirePartnerOffers(draft);
+  draft.forEach(applyDeadlines);
   offerCalls(draft);
-  draft.forEach(passEmergency);
-  draft.forEach(announcePlace);
+  draft.forEach(escalateEmergency);
+  draft.forEach(announcePosition);
   return draft.toStep();
 }
 
 function apply(draft: DispatchDraft, event: DispatchEvent): void {
-  if (isOfEntry(event)) applyToEntry(draft, event);
-  else if (isOfOffer(event)) applyToOffer(draft, event);
-  else if (isOfSeat(event)) applyToSeat(draft, event);
-  else if (isOfPartner(event)) applyPartner(draft, event);
-  else if (event.kind === 'callHandled') learn(draft, event.departmentId, event.durationMs);
+  if (isEntryEvent(event)) applyToEntry(draft, event);
+  else if (isOfferEvent(event)) applyToOffer(draft, event);
+  else if (isSeatEvent(event)) applyToSeat(draft, event);
+  else if (isPartnerEvent(event)) applyPartner(draft, event);
+  else if (event.kind === 'callHandled') recordHandlingTime(draft, event.departmentId, event.durationMs);
   else if (event.kind === 'settingsChanged') draft.settings = event.settings;
   else if (event.kind === 'takingOver') draft.isTakingOver = event.isTakingOver;
-  // What time does is done after every event: a tick is nothing else.
+  // A tick needs no handler, because deadlines are processed after every event.
 }
 
-function isOfEntry(event: DispatchEvent): event is EntryEvent {
+function isEntryEvent(event: DispatchEvent): event is EntryEvent {
   return event.kind.startsWith('entry') || event.kind.startsWith('emergency');
 }
 
-function isOfOffer(event: DispatchEvent): event is OfferEvent {
+function isOfferEvent(event: DispatchEvent): event is OfferEvent {
   return event.kind.startsWith('offer');
 }
 
-function isOfSeat(event: DispatchEvent): event is SeatEvent {
+function isSeatEvent(event: DispatchEvent): event is SeatEvent {
   return event.kind.startsWith('seat');
 }
 
-function isOfPartner(event: DispatchEvent): event is PartnerEvent {
+function isPartnerEvent(event: DispatchEvent): event is PartnerEvent {
   return event.kind.startsWith('partner');
 }
 
@@ -112,7 +118,7 @@ function applyToEntry(draft: DispatchDraft, event: EntryEvent): void {
     draft.entries.delete(callId);
   } else if (event.kind === 'entryMoved') move(draft, entry, event);
   else if (event.kind === 'emergencyRaised') raise(draft, entry, event.trigger);
-  else if (event.kind === 'emergencyUntaken') ringOutsideAgain(draft, entry);
+  else if (event.kind === 'emergencyExternalFailed') ringOutsideAgain(draft, entry);
   else undo(draft, entry);
 }
 
@@ -130,8 +136,8 @@ function arrive(
 }
 
 /**
- * The older of two clocks counts: the same caller may have been noted on both sides of a cut link. One that was the
- * partner's is ours when his media has come here.
+ * Restores an entry. The earlier arrival time wins, because both nodes may have queued the same caller during a
+ * partition. A partner's entry becomes local when its media has moved here.
  */
 function restore(draft: DispatchDraft, known: QueueEntry | undefined, entry: QueueEntry): void {
   if (known === undefined || (draft.isOurs(entry) && !draft.isOurs(known))) {
@@ -144,7 +150,7 @@ function restore(draft: DispatchDraft, known: QueueEntry | undefined, entry: Que
   });
 }
 
-/** Its escalation goes on where it was. */
+/** Picks the older emergency mark, so that escalation continues where it was. */
 function olderOf(one: QueueEntry['emergency'], other: QueueEntry['emergency']): QueueEntry['emergency'] {
   if (one === undefined || other === undefined) return one ?? other;
   return one.sinceWallMs <= other.sinceWallMs ? one : other;
@@ -156,7 +162,7 @@ function move(
   { departmentId, priority, skills }: Extract<EntryEvent, { readonly kind: 'entryMoved' }>,
 ): void {
   const waiting = draft.withdrawAll(entry, 'escalated');
-  const fresh = { enteredWallMs: draft.nowWallMs, passedOver: {} };
+  const fresh = { enteredWallMs: draft.nowWallMs, skippedUntil: {} };
   draft.put(waiting, { departmentId, priority, skills, ...fresh });
 }
 
@@ -170,19 +176,19 @@ function raise(
     draft.ignore('emergencyRaised', 'it is one already');
     return;
   }
-  const emergency = { sinceWallMs, trigger, isOutsideRung: false };
-  draft.put(entry, { emergency, passedOver: {} });
+  const emergency = { sinceWallMs, trigger, isExternalRinging: false };
+  draft.put(entry, { emergency, skippedUntil: {} });
 }
 
-/** After a moment, and on and on: a line that is busy now may be free then. */
+/** Retries the external number after a delay, indefinitely, because a busy line may become free. */
 function ringOutsideAgain(draft: DispatchDraft, entry: QueueEntry): void {
   const { emergency } = entry;
-  if (emergency?.isOutsideRung !== true) {
-    draft.ignore('emergencyUntaken', 'the outside line does not ring for it');
+  if (emergency?.isExternalRinging !== true) {
+    draft.ignore('emergencyExternalFailed', 'the outside line does not ring for it');
     return;
   }
-  const outsideAgainWallMs = draft.nowWallMs + OUTSIDE_AGAIN_MS;
-  draft.put(entry, { emergency: { ...emergency, isOutsideRung: false, outsideAgainWallMs } });
+  const externalRetryWallMs = draft.nowWallMs + EXTERNAL_RETRY_MS;
+  draft.put(entry, { emergency: { ...emergency, isExternalRinging: false, externalRetryWallMs } });
 }
 
 function undo(draft: DispatchDraft, entry: QueueEntry): void {
@@ -197,7 +203,7 @@ function applyToOffer(draft: DispatchDraft, event: OfferEvent): void {
   const entry = draft.findByOffer(offerId);
   if (entry?.offer?.seatIds.includes(seatId) !== true) draft.ignore(kind, 'the offer is over');
   else if (event.kind === 'offerAccepted') accept(draft, entry, offerId, seatId);
-  else if (event.kind === 'offerUnheard') passUnheard(draft, entry, seatId);
+  else if (event.kind === 'offerUnheard') skipUnresponsiveSeat(draft, entry, seatId);
   else refuse(draft, entry, event);
 }
 
@@ -209,35 +215,38 @@ function accept(draft: DispatchDraft, entry: QueueEntry, offerId: string, seatId
   draft.effects.push({ kind: 'connect', callId, seatId, offerId });
 }
 
-/** The call keeps its place, the seat goes behind the others. */
+/** The call keeps its position and the seat is skipped for a while. */
 function refuse(
   draft: DispatchDraft,
   entry: QueueEntry,
   { seatId, why }: Extract<OfferEvent, { readonly kind: 'offerRefused' }>,
 ): void {
   draft.noteOutcome(seatId, why === 'unrung' ? 'unrung' : 'refused');
-  draft.passOver(draft.withoutSeat(entry, seatId), seatId, why === 'forNow' ? FOR_NOW_MS : undefined);
+  draft.skipSeat(draft.withoutSeat(entry, seatId), seatId, why === 'forNow' ? TRANSIENT_SKIP_MS : undefined);
 }
 
-/** Perhaps nobody is there: the next seat rings. While there is none, a phone that was only late still has the call. */
-function passUnheard(draft: DispatchDraft, entry: QueueEntry, seatId: string): void {
+/**
+ * Tries the next seat when a phone does not respond. If no other is free, the offer stays, because the phone may only
+ * be slow.
+ */
+function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: string): void {
   if (entry.emergency !== undefined || !isAnotherFree(draft, entry)) {
     draft.ignore('offerUnheard', 'there is no other for it');
     return;
   }
   draft.setSeat(seatId, { idleSinceWallMs: draft.nowWallMs });
-  draft.passOver(draft.withdraw(entry, seatId, 'noAnswer'), seatId);
+  draft.skipSeat(draft.withdraw(entry, seatId, 'noAnswer'), seatId);
 }
 
-function changeSeat(draft: DispatchDraft, facts: SeatFacts): void {
+function changeSeat(draft: DispatchDraft, facts: SeatUpdate): void {
   const before = draft.seats.get(facts.seatId);
   const seat = { ...facts, ...countsAfter(before, facts.state === 'ready', draft.nowWallMs) };
-  // What is told again as it was would go to the partner again, too.
+  // Skip an unchanged seat, which would otherwise be published to the partner again.
   if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(facts.seatId, seat);
-  draft.quieten(seat);
+  draft.withdrawIfUnavailable(seat);
 }
 
-/** Who becomes ready begins to be idle, and is forgiven what it did not answer. */
+/** A seat that becomes ready starts its idle time, and its missed-call count is reset. */
 function countsAfter(
   before: Seat | undefined,
   isReady: boolean,
@@ -253,11 +262,11 @@ function countsAfter(
 
 function removeSeat(draft: DispatchDraft, seatId: string): void {
   const seat = draft.seats.get(seatId);
-  if (seat !== undefined) draft.quieten({ ...seat, isReachable: false });
+  if (seat !== undefined) draft.withdrawIfUnavailable({ ...seat, isReachable: false });
   draft.seats.delete(seatId);
 }
 
-function learn(draft: DispatchDraft, departmentId: string, durationMs: number): void {
+function recordHandlingTime(draft: DispatchDraft, departmentId: string, durationMs: number): void {
   const before = draft.handling[departmentId] ?? { meanMs: undefined };
   draft.handling = { ...draft.handling, [departmentId]: withHandlingTime(before, durationMs) };
 }

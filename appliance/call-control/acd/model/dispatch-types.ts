@@ -1,52 +1,55 @@
-/** What can happen to the queues of one dispatching node, and what it wants done. All is data, as JSON. */
+/** The state, events and effects of one node's ACD. All are plain JSON data. */
 import type { HandlingTimes } from './estimate-wait.js';
 import type { DispatchSettings } from './dispatch-settings.js';
 import type { NewEntry, QueueEntry } from './queue-entry.js';
-import type { Seat, SeatFacts } from './seat.js';
+import type { Seat, SeatUpdate } from './seat.js';
 
 export interface DispatchState {
-  /** The node that decides by this state. */
+  /** The node that owns this state. */
   readonly node: string;
   readonly settings: DispatchSettings;
-  /** By call id. */
+  /** Queue entries, keyed by call ID. */
   readonly entries: Readonly<Record<string, QueueEntry>>;
-  /** By seat id; also those that the partner dispatches, which are only counted. */
+  /** Seats, keyed by seat ID, including those that the partner dispatches. */
   readonly seats: Readonly<Record<string, Seat>>;
-  /** By department. */
+  /** Handling times, keyed by department ID. */
   readonly handling: Readonly<Record<string, HandlingTimes>>;
-  /** Callers who were first are on their way here: ordinary calls get no seat until they are. */
+  /** True while earlier callers are moving to this node; ordinary calls get no seat until they arrive. */
   readonly isTakingOver: boolean;
-  /** The partner has told everything, and tells what changes. */
+  /** Whether the partner has sent its full state and is sending updates. */
   readonly isPartnerKnown: boolean;
-  /** Seats of ours that the partner was asked to ring for its callers, by seat id: they ring for nobody else meanwhile. */
-  readonly asked: Readonly<Record<string, Asked>>;
+  /**
+   * Local seats that have been offered to the partner's callers, keyed by seat ID. They ring for no other call
+   * meanwhile.
+   */
+  readonly asked: Readonly<Record<string, PartnerSeatOffer>>;
 }
 
-export interface Asked {
+export interface PartnerSeatOffer {
   readonly callId: string;
-  /** Without an answer until then the seat is free again. */
+  /** The seat is released if the partner has not responded by this time. */
   readonly untilWallMs: number;
 }
 
-/** What became of a seat that rang, for the node that dispatches it. */
+/** The outcome of ringing a seat, reported to the node that dispatches it. */
 export type SeatOutcome = 'answered' | 'refused' | 'unrung' | 'noAnswer';
 
 export type LeaveReason =
   /** The caller hung up. */
   | 'abandoned'
-  /** It goes on elsewhere: transferred, outside line, callback. */
+  /** The call continues elsewhere: a transfer, the external number or a callback. */
   | 'elsewhere';
 
 export type DispatchEvent =
   | {
       readonly kind: 'entryArrived';
       readonly entry: NewEntry;
-      /** Of an emergency. */
+      /** Set for an emergency. */
       readonly trigger?: string;
-      /** Undefined: from now on. */
+      /** When the call became an emergency; defaults to now. */
       readonly urgentSinceWallMs?: number | undefined;
     }
-  /** An entry as live state has it: after a takeover, or from the other side of a link that is whole again. */
+  /** Restores an entry from live state, after a takeover or when a partition has healed. */
   | { readonly kind: 'entryRestored'; readonly entry: QueueEntry }
   | { readonly kind: 'entryLeft'; readonly callId: string; readonly why: LeaveReason }
   | {
@@ -58,46 +61,49 @@ export type DispatchEvent =
     }
   | { readonly kind: 'emergencyRaised'; readonly callId: string; readonly trigger: string }
   | { readonly kind: 'emergencyUndone'; readonly callId: string }
-  /** The outside line was busy, silent or refused it. */
-  | { readonly kind: 'emergencyUntaken'; readonly callId: string }
-  /** A seat is as it is told here; one that is new is added. */
-  | { readonly kind: 'seatChanged'; readonly seat: SeatFacts }
-  /** Many at once, and callers are matched once: an address has come here with all of its seats. */
-  | { readonly kind: 'seatsChanged'; readonly seats: readonly SeatFacts[] }
-  /** A seat as live state has it. */
+  /** The external number was busy, did not answer or rejected the call. */
+  | { readonly kind: 'emergencyExternalFailed'; readonly callId: string }
+  /** Updates a seat, adding it if it is new. */
+  | { readonly kind: 'seatChanged'; readonly seat: SeatUpdate }
+  /** Updates many seats and matches callers only once, e.g. when an address moves here with all its seats. */
+  | { readonly kind: 'seatsChanged'; readonly seats: readonly SeatUpdate[] }
+  /** Restores a seat from live state. */
   | { readonly kind: 'seatRestored'; readonly seat: Seat }
   | { readonly kind: 'seatRemoved'; readonly seatId: string }
   | { readonly kind: 'offerAccepted'; readonly offerId: string; readonly seatId: string }
-  /** Busy, declined, unreachable: anything but silence. */
+  /** The seat was busy, declined or was unreachable: any failure other than a ring timeout. */
   | {
       readonly kind: 'offerRefused';
       readonly offerId: string;
       readonly seatId: string;
-      /** forNow: the way to it was ill for a moment; unrung: its phone did not ring, so nobody has refused it. */
+      /**
+       * `forNow`: a transient failure on the path to the phone. `unrung`: the phone did not ring, so the agent did not
+       * decline.
+       */
       readonly why?: 'forNow' | 'unrung' | undefined;
     }
-  /** The phone has not said a word since it was called. */
+  /** The phone has sent no response to the INVITE. */
   | { readonly kind: 'offerUnheard'; readonly offerId: string; readonly seatId: string }
-  /** A call of the department is over, with its wrap-up. */
+  /** A call of the department has ended; the duration includes wrap-up. */
   | { readonly kind: 'callHandled'; readonly departmentId: string; readonly durationMs: number }
-  /** A caller of the partner's, as the partner has him. */
+  /** The partner's current version of one of its queue entries. */
   | { readonly kind: 'partnerEntry'; readonly entry: QueueEntry }
   | { readonly kind: 'partnerEntryGone'; readonly callId: string }
-  /** A seat that the partner dispatches, as it is there. */
+  /** The partner's current version of a seat that it dispatches. */
   | { readonly kind: 'partnerSeat'; readonly seat: Seat }
-  /** The partner's seat is free for a caller of ours. */
+  /** The partner offers a free seat to a local caller. */
   | { readonly kind: 'partnerAsks'; readonly callId: string; readonly seatId: string }
-  /** The partner's caller has a seat already, or is gone. */
+  /** The partner declines a seat because its caller already has one or has gone. */
   | { readonly kind: 'partnerTurnedDown'; readonly callId: string; readonly seatId: string }
-  /** A seat of ours rang for a caller of the partner's. */
+  /** A local seat rang for one of the partner's callers. */
   | { readonly kind: 'partnerRang'; readonly seatId: string; readonly outcome: SeatOutcome }
-  /** How long calls of the department take, as the partner has learned it. */
+  /** The department's handling times as measured by the partner. */
   | { readonly kind: 'partnerHandled'; readonly departmentId: string; readonly times: HandlingTimes }
-  /** It has told of all its callers and seats. */
+  /** The partner has sent all its entries and seats. */
   | { readonly kind: 'partnerSynced' }
-  /** Nothing is known of the partner's callers any more; its seats stay as they were last seen. */
+  /** The partner's entries are no longer known; its seats keep their last known state. */
   | { readonly kind: 'partnerLost' }
-  /** The callers of an address that has come here are being taken over, or have been. */
+  /** The takeover of an address's callers has started or finished. */
   | { readonly kind: 'takingOver'; readonly isTakingOver: boolean }
   | { readonly kind: 'settingsChanged'; readonly settings: DispatchSettings }
   /** Time has passed; see `nextDispatchDeadline`. */
@@ -114,30 +120,30 @@ export type DispatchEffect =
       readonly seatId: string;
       readonly why: WithdrawReason;
     }
-  /** The seat has the call: the entry is gone. */
+  /** The seat gets the call and the entry is removed. */
   | { readonly kind: 'connect'; readonly callId: string; readonly seatId: string; readonly offerId: string }
-  /** Seats go on ringing; who answers first has it. */
+  /** Rings the external number while seats keep ringing. The first to answer gets the call. */
   | { readonly kind: 'ringOutside'; readonly callId: string }
   | {
       readonly kind: 'announce';
       readonly callId: string;
       readonly position: number;
-      /** ms; undefined when nobody can say. */
+      /** Estimated wait in milliseconds; undefined if there is no estimate. */
       readonly estimateMs: number | undefined;
     }
   | { readonly kind: 'offerCallback'; readonly callId: string }
-  /** The entry is in another department now. */
+  /** The entry has moved to another department. */
   | { readonly kind: 'overflowed'; readonly callId: string; readonly from: string; readonly to: string }
-  /** It has waited for too long and nobody else takes it: the entry is gone. */
+  /** The entry exceeded the maximum wait with no overflow department, and is removed. */
   | { readonly kind: 'expired'; readonly callId: string }
-  | { readonly kind: 'seatSilent'; readonly seatId: string }
-  /** To the partner: a seat of ours is free for its caller. */
+  | { readonly kind: 'seatMissedCalls'; readonly seatId: string }
+  /** To the partner: a local seat is free for its caller. */
   | { readonly kind: 'askPartner'; readonly callId: string; readonly seatId: string }
-  /** To the partner: our caller does not need its seat. */
+  /** To the partner: the local caller does not need its seat. */
   | { readonly kind: 'turnDown'; readonly callId: string; readonly seatId: string }
-  /** To the partner: its seat rang for a caller of ours. */
+  /** To the partner: its seat rang for a local caller. */
   | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome }
-  /** What was asked for is of no effect, and why; for the log. */
+  /** The event had no effect; the reason is logged. */
   | { readonly kind: 'ignored'; readonly event: DispatchEvent['kind']; readonly why: string };
 
 export interface DispatchStep {

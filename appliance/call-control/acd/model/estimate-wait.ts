@@ -1,11 +1,11 @@
-/** How long a caller will wait, as far as anybody can say. Pure. */
+/** Estimates a caller's waiting time. Pure. */
 
 export interface HandlingTimes {
-  /** Mean of recent calls with wrap-up, ms; undefined before the first one. */
+  /** Mean handling time of recent calls in milliseconds, including wrap-up; undefined before the first call. */
   readonly meanMs: number | undefined;
 }
 
-/** Of this many last calls the mean is made, roughly: older ones fade. */
+/** Approximate number of recent calls in the exponential moving average. */
 const MEMORY_CALLS = 20;
 
 export function withHandlingTime(times: HandlingTimes, durationMs: number): HandlingTimes {
@@ -15,10 +15,10 @@ export function withHandlingTime(times: HandlingTimes, durationMs: number): Hand
 }
 
 /**
- * The next seat becomes free after meanMs / seats, and it takes one for everybody ahead and one for the caller.
- * @param position from 1
- * @param seats that work for the department, in a call or not
- * @returns ms; undefined when nobody can say: no seats, or no call yet
+ * Estimates the wait. A seat becomes free every `meanMs / seats`, and the caller needs one such interval per position.
+ * @param position The queue position, from 1.
+ * @param seats The number of seats working for the department, busy or not.
+ * @returns Milliseconds; undefined if there are no seats or no call has been handled yet.
  */
 export function estimateWait(position: number, seats: number, times: HandlingTimes): number | undefined {
   if (seats <= 0 || times.meanMs === undefined) return undefined;

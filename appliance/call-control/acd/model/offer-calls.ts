@@ -1,62 +1,70 @@
-/** Which seats ring for a call that waits, in the order of the queue. */
+/** Offers seats to waiting calls in queue order. */
 import { chooseAllSeats, chooseEmergencySeat, chooseSeats, isOrdinarySeatFree } from './choose-seats.js';
 import type { DispatchDraft } from './dispatch-draft.js';
-import { ASKED_MS_MAX } from './partner-events.js';
+import { PARTNER_OFFER_TIMEOUT_MS } from './partner-events.js';
 import { isDue, ringsSince, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { isAtWork, isFree, type Seat } from './seat.js';
 
-/** In order, each call as it is when its turn comes. */
+/** Processes the calls in queue order, re-reading each entry when its turn comes. */
 export function offerCalls(draft: DispatchDraft): void {
   const entries = draft.entries.values();
   if (!entries.some((entry) => entry.emergency !== undefined || isWaiting(draft, entry))) return;
-  const isAnybodyFree = !draft.isTakingOver && isOrdinarySeatFree(draft.quietSeats(), draft.countSpare());
-  // Emergencies ring where ordinary calls may not. With nobody free there is no need to sort hundreds of the others.
+  const isAnySeatFree =
+    !draft.isTakingOver && isOrdinarySeatFree(draft.nonRingingSeats(), draft.countSpare());
+  // Emergencies can use seats that ordinary calls cannot. If no seat is free, avoid sorting hundreds of ordinary
+  // entries.
   const some = entries.filter(
-    (entry) => (entry.emergency !== undefined || isAnybodyFree) && isDue(entry, draft.nowWallMs),
+    (entry) => (entry.emergency !== undefined || isAnySeatFree) && isDue(entry, draft.nowWallMs),
   );
   for (const { callId } of inOrder(some, draft.settings.ageingMs, draft.nowWallMs)) {
     const entry = draft.entries.get(callId);
     if (entry?.emergency !== undefined) {
-      // Its own node rings any seat, ours too.
+      // The node that owns an emergency rings any seat, including ours.
       if (draft.isOurs(entry)) offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
     } else if (entry !== undefined && isWaiting(draft, entry) && !offerOrdinary(draft, entry)) return;
   }
 }
 
-/** Where all ring, whoever becomes free rings too when others do already. */
+/** Whether the entry needs a seat. With ring-all, a seat that becomes free joins those already ringing. */
 function isWaiting(draft: DispatchDraft, entry: QueueEntry): boolean {
   const isTaken = entry.offer !== undefined && draft.departmentOf(entry)?.strategy !== 'ringAll';
   return !isTaken && !draft.asked.values().some(({ callId }) => callId === entry.callId);
 }
 
-/** @returns false when nobody is free for anybody */
+/**
+ * Offers seats to an ordinary call.
+ * @returns false if no seat is free for any ordinary call.
+ */
 function offerOrdinary(draft: DispatchDraft, entry: QueueEntry): boolean {
-  const quiet = draft.quietSeats();
+  const nonRinging = draft.nonRingingSeats();
   const spare = draft.countSpare();
-  if (!isOrdinarySeatFree(quiet, spare)) return false;
+  if (!isOrdinarySeatFree(nonRinging, spare)) return false;
   const department = draft.departmentOf(entry);
   if (department === undefined) return true;
   const { strategy, ringMs } = department;
   const seats = chooseSeats({
-    entry: withFoundSkills(draft, entry),
-    seats: quiet,
+    entry: withAvailableSkills(draft, entry),
+    seats: nonRinging,
     strategy,
     spare,
     nowWallMs: draft.nowWallMs,
   });
   if (draft.isOurs(entry)) ring(draft, entry, seats, ringMs);
-  else for (const { seatId } of seats) ask(draft, entry.callId, seatId);
+  else for (const { seatId } of seats) offerToPartner(draft, entry.callId, seatId);
   return true;
 }
 
-/** Who needs what nobody can who is at work there would wait beside free seats, and be turned away. */
-function withFoundSkills(draft: DispatchDraft, entry: QueueEntry): QueueEntry {
+/**
+ * Drops required skills that no working agent of the department has. Otherwise the caller would time out while seats
+ * are free.
+ */
+function withAvailableSkills(draft: DispatchDraft, entry: QueueEntry): QueueEntry {
   if (entry.skills.length === 0) return entry;
-  const there = draft.seats
+  const working = draft.seats
     .values()
     .filter(({ state, departmentIds }) => isAtWork(state) && departmentIds.includes(entry.departmentId));
-  const skills = entry.skills.filter((skill) => there.some((seat) => (seat.skills[skill] ?? 0) > 0));
+  const skills = entry.skills.filter((skill) => working.some((seat) => (seat.skills[skill] ?? 0) > 0));
   return { ...entry, skills };
 }
 
@@ -65,23 +73,25 @@ function ring(draft: DispatchDraft, entry: QueueEntry, seats: readonly Seat[], r
   else if (seats.length > 0) draft.addSeats(entry, entry.offer, seats);
 }
 
-/** Here or at the partner, which asks for a caller of ours as soon as nothing rings for him. */
+/**
+ * Whether another seat is free, here or on the partner, which offers its seat as soon as nothing rings for the caller.
+ */
 export function isAnotherFree(draft: DispatchDraft, entry: QueueEntry): boolean {
   const strategy = draft.departmentOf(entry)?.strategy;
   if (strategy === undefined) return false;
-  const [seats, spare] = [draft.quietSeatsInReach(), draft.countSpare()];
-  const skilled = withFoundSkills(draft, entry);
+  const [seats, spare] = [draft.reachableNonRingingSeats(), draft.countSpare()];
+  const skilled = withAvailableSkills(draft, entry);
   return chooseSeats({ entry: skilled, seats, strategy, spare, nowWallMs: draft.nowWallMs }).length > 0;
 }
 
-function ask(draft: DispatchDraft, callId: string, seatId: string): void {
-  draft.asked.set(seatId, { callId, untilWallMs: draft.nowWallMs + ASKED_MS_MAX });
+function offerToPartner(draft: DispatchDraft, callId: string, seatId: string): void {
+  draft.asked.set(seatId, { callId, untilWallMs: draft.nowWallMs + PARTNER_OFFER_TIMEOUT_MS });
   draft.effects.push({ kind: 'askPartner', callId, seatId });
 }
 
 /**
- * One seat at once; everybody who is there when nobody is ready, or when that one has not answered in time. Who rings goes on
- * ringing.
+ * Rings one seat immediately. If no seat is ready or that one does not answer in time, rings all available seats. Seats
+ * that are ringing keep ringing.
  */
 function offerEmergency(draft: DispatchDraft, entry: QueueEntry, sinceWallMs: number): void {
   const everywhereWallMs = sinceWallMs + draft.settings.emergencyRingAllAfterMs;
@@ -90,36 +100,39 @@ function offerEmergency(draft: DispatchDraft, entry: QueueEntry, sinceWallMs: nu
   const seat = isFirst && !ringing.some(takesEmergencies) ? firstSeat(draft, entry, ringing) : undefined;
   if (seat !== undefined) addRinging(draft, entry, [seat], everywhereWallMs);
   else if (isFirst && ringing.length > 0) addRinging(draft, entry, [], everywhereWallMs);
-  else addRinging(draft, entry, everybody(draft, entry), undefined);
+  else addRinging(draft, entry, allAvailableSeats(draft, entry), undefined);
 }
 
-/** @param ringing for it already, and ready */
+/**
+ * Chooses the first seat for an emergency.
+ * @param ringing Ready seats that are already ringing for it.
+ */
 function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Seat[]): Seat | undefined {
   const { nowWallMs } = draft;
-  const quiet = draft.quietSeats();
-  const partners = draft.quietPartnerSeats();
+  const nonRinging = draft.nonRingingSeats();
+  const partners = draft.nonRingingPartnerSeats();
   return (
-    chooseEmergencySeat(entry, quiet.filter(takesEmergencies), nowWallMs) ??
-    // Rung without asking (continuity.md, rule 19a): at worst it is busy, and the next one rings.
+    chooseEmergencySeat(entry, nonRinging.filter(takesEmergencies), nowWallMs) ??
+    // The partner's seat is rung without asking (continuity.md, rule 19a). At worst it is busy and the next seat rings.
     chooseEmergencySeat(entry, partners.filter(takesEmergencies), nowWallMs) ??
     takeFromOrdinary(draft, entry) ??
-    // Who has not learned to take emergencies is better than nobody.
-    (ringing.length === 0 ? chooseEmergencySeat(entry, [...quiet, ...partners], nowWallMs) : undefined)
+    // A seat that is not meant for emergencies is better than none.
+    (ringing.length === 0 ? chooseEmergencySeat(entry, [...nonRinging, ...partners], nowWallMs) : undefined)
   );
 }
 
-/** Ordinary calls ring there no longer. */
-function everybody(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
+/** Returns all available seats and withdraws their ordinary offers. */
+function allAvailableSeats(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
   const urgent = draft.urgentSeats();
   const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId));
   const seats = chooseAllSeats(entry, others, draft.nowWallMs);
-  for (const { seatId } of seats) draft.makeWay(seatId);
+  for (const { seatId } of seats) draft.preemptOrdinaryOffers(seatId);
   return seats;
 }
 
 /**
- * An emergency does not stop ringing anywhere by itself.
- * @param deadlineWallMs until then somebody has to answer, or it rings everywhere; undefined when it does
+ * Adds seats to an emergency's offer. An emergency never stops ringing a seat because of a timeout.
+ * @param deadlineWallMs When to escalate to all seats; undefined if that has already happened.
  */
 function addRinging(
   draft: DispatchDraft,
@@ -134,19 +147,20 @@ function addRinging(
     draft.addSeats(entry, { ...offer, deadlineWallMs }, more);
 }
 
-/** A seat that rings for an ordinary call: the one of the call that would be served last. */
+/** Pre-empts a seat that is ringing for an ordinary call, choosing the call that is last in the queue. */
 function takeFromOrdinary(draft: DispatchDraft, entry: QueueEntry): Seat | undefined {
   const urgent = draft.urgentSeats();
   const ordinary = draft.inOrder().reverse();
-  // The partner stops its own when it hears of the emergency: until then the phone may be busy.
+  // Prefer local calls: the partner withdraws its offers only when it learns of the emergency, so its phone may still
+  // be busy.
   for (const other of [...ordinary.filter((one) => draft.isOurs(one)), ...ordinary]) {
     if (other.emergency !== undefined) continue;
     const seatId = other.offer?.seatIds.find(
       (one) =>
-        isEmergencySeat(draft, one) && !urgent.has(one) && (entry.passedOver[one] ?? 0) <= draft.nowWallMs,
+        isEmergencySeat(draft, one) && !urgent.has(one) && (entry.skippedUntil[one] ?? 0) <= draft.nowWallMs,
     );
     if (seatId === undefined) continue;
-    draft.makeWay(seatId);
+    draft.preemptOrdinaryOffers(seatId);
     return draft.seats.get(seatId);
   }
   return undefined;

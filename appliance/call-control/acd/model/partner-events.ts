@@ -1,14 +1,14 @@
 /**
- * What the partner tells of its callers and seats, and asks of ours (continuity.md, rule 16).
+ * Handles the partner's updates about its callers and seats, and its seat offers (continuity.md, rule 16).
  *
- *     dispatches the seat                  has the caller
- *         │  askPartner(call, seat) ───────────► │  first of all, rings for nobody: the seat rings
- *         │ ◄─────── partnerEntry, with the offer│
- *         │ ◄─────── turnDown(call, seat)        │  otherwise
- *         │ ◄─────── rang(seat, outcome)         │
+ *     dispatches the seat                     has the caller
+ *         │  askPartner(call, seat) ─────────────► │  if first in the queue and not ringing: ring the seat
+ *         │ ◄─────── partnerEntry, with the offer  │
+ *         │ ◄─────── turnDown(call, seat)          │  otherwise
+ *         │ ◄─────── rang(seat, outcome)           │
  *
- * Everything may come twice, late or never: what is known of the other side is replaced as a whole, and a question that
- * nobody answers is forgotten.
+ * Any message may be duplicated, delayed or lost. The partner's state is therefore replaced as a whole, and an
+ * unanswered offer expires.
  */
 import type { DispatchDraft } from './dispatch-draft.js';
 import type { DispatchEvent } from './dispatch-types.js';
@@ -17,9 +17,9 @@ import type { Seat } from './seat.js';
 
 export type PartnerEvent = Extract<DispatchEvent, { readonly kind: `partner${string}` }>;
 
-/** Two control rooms that are well answer in a few milliseconds. */
-export const ASKED_MS_MAX = 100;
-const ASK_AGAIN_MS = 1000;
+/** Two healthy nodes respond within a few milliseconds. */
+export const PARTNER_OFFER_TIMEOUT_MS = 100;
+const OFFER_RETRY_MS = 1000;
 
 export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
   switch (event.kind) {
@@ -33,10 +33,10 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
       takeSeat(draft, event.seat);
       break;
     case 'partnerAsks':
-      answer(draft, event.callId, event.seatId);
+      onSeatOffered(draft, event.callId, event.seatId);
       break;
     case 'partnerTurnedDown':
-      turnAway(draft, event.callId, event.seatId);
+      onSeatDeclined(draft, event.callId, event.seatId);
       break;
     case 'partnerRang': {
       const seat = draft.seats.get(event.seatId);
@@ -57,8 +57,8 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
   }
 }
 
-/** Whoever was asked and said nothing is not waited for. */
-export function forgetAsked(draft: DispatchDraft): void {
+/** Releases seats whose offer to the partner has timed out or whose call has gone. */
+export function expirePartnerOffers(draft: DispatchDraft): void {
   for (const [seatId, { callId, untilWallMs }] of draft.asked.entries())
     if (untilWallMs <= draft.nowWallMs || !draft.entries.has(callId)) draft.asked.delete(seatId);
 }
@@ -70,38 +70,41 @@ function isPartners(draft: DispatchDraft, callId: string): boolean {
 
 function takeEntry(draft: DispatchDraft, entry: QueueEntry): void {
   const known = draft.entries.get(entry.callId);
-  // Taken over meanwhile, or told by a partner that does not know yet that it is ours.
+  // Ignore an entry that this node has taken over; the partner may not know that yet.
   if (draft.isOurs(entry) || (known !== undefined && draft.isOurs(known))) return;
   draft.entries.set(entry.callId, entry);
   for (const seatId of entry.offer?.seatIds ?? []) {
     draft.asked.delete(seatId);
-    if (entry.emergency !== undefined) draft.makeWay(seatId);
+    if (entry.emergency !== undefined) draft.preemptOrdinaryOffers(seatId);
   }
 }
 
 function takeSeat(draft: DispatchDraft, seat: Seat): void {
   if (seat.dispatchNode === draft.node) return;
   draft.seats.set(seat.seatId, seat);
-  draft.quieten(seat);
+  draft.withdrawIfUnavailable(seat);
 }
 
-/** Asked again at once it would say the same, should the two never come to see the same. */
-function turnAway(draft: DispatchDraft, callId: string, seatId: string): void {
+/**
+ * Handles a declined seat. It is skipped for a while, because an immediate retry would loop if the nodes' views never
+ * converge.
+ */
+function onSeatDeclined(draft: DispatchDraft, callId: string, seatId: string): void {
   if (draft.asked.get(seatId)?.callId !== callId) return;
   draft.asked.delete(seatId);
   const entry = draft.entries.get(callId);
   if (entry === undefined || draft.isOurs(entry)) return;
-  const untilWallMs = draft.nowWallMs + ASK_AGAIN_MS;
-  draft.put(entry, { passedOver: { ...entry.passedOver, [seatId]: untilWallMs } });
+  const untilWallMs = draft.nowWallMs + OFFER_RETRY_MS;
+  draft.put(entry, { skippedUntil: { ...entry.skippedUntil, [seatId]: untilWallMs } });
 }
 
-function answer(draft: DispatchDraft, callId: string, seatId: string): void {
+function onSeatOffered(draft: DispatchDraft, callId: string, seatId: string): void {
   const entry = draft.entries.get(callId);
   const seat = draft.seats.get(seatId);
   const department = entry === undefined ? undefined : draft.departmentOf(entry);
   const isWanted = entry !== undefined && draft.isOurs(entry) && entry.emergency === undefined;
   const ringsFor = draft.findRinging(seatId);
-  // Asked twice: the answer to the first question is on its way.
+  // A duplicate offer; the response to the first is on its way.
   if (isWanted && ringsFor === entry) return;
   if (!isWanted || seat === undefined || department === undefined || ringsFor !== undefined)
     draft.effects.push({ kind: 'turnDown', callId, seatId });

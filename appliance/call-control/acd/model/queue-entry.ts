@@ -1,85 +1,95 @@
-/** A caller in a queue. Facts only, as JSON: they live in live state, and a partner goes on from them. */
+/** A caller in a queue. Plain JSON that is stored in live state, from which the partner can resume it. */
 
 export interface Offer {
-  /** `<call id>:<count>`: whoever hears of it twice knows that it is the same. */
+  /** `<call id>:<count>`, so that a duplicate can be recognised. */
   readonly offerId: string;
-  /** Seats that ring for it now. */
+  /** The seats that are currently ringing. */
   readonly seatIds: readonly string[];
   readonly sinceWallMs: number;
-  /** It rings no longer than this; an emergency rings everywhere from then on, and has none any more. */
+  /** The ring timeout. When it expires an emergency rings all seats and has no further deadline. */
   readonly deadlineWallMs: number | undefined;
 }
 
 /** Why a call counts as an emergency. */
 export interface EmergencyMark {
   readonly sinceWallMs: number;
-  /** As the trigger names itself: `number`, `key 1`, `word 胸痛`, `hot key`. */
+  /** The trigger's description: `number`, `key 1`, `word 胸痛`, `hot key`. */
   readonly trigger: string;
-  readonly isOutsideRung: boolean;
-  /** It has not taken the call, and is not rung again before. */
-  readonly outsideAgainWallMs?: number;
-  /** No phone rings for it: none is free, or nobody is there. */
+  readonly isExternalRinging: boolean;
+  /** The earliest time to retry the external number after it failed to answer. */
+  readonly externalRetryWallMs?: number;
+  /** Since when no phone has been ringing, because none is free or no agent is logged in. */
   readonly unrungSinceWallMs?: number | undefined;
 }
 
-/** Nobody is on the line: when it is his turn, a seat rings, and then he is called. */
+/**
+ * A callback request. The caller is not on the line; when the entry's turn comes a seat rings, and then the caller is
+ * dialled.
+ */
 export interface Callback {
-  /** As the trunk knows it. */
+  /** The caller's number in the trunk's format. */
   readonly number: string;
-  /** By which he called. */
+  /** The trunk on which the original call arrived. */
   readonly trunkId: string;
-  /** asked: he pressed the key; lost: his line was cut, or he is an emergency and hung up before anybody answered. */
+  /**
+   * `asked`: the caller requested it by DTMF. `lost`: the call was dropped, or an emergency caller hung up before being
+   * answered.
+   */
   readonly reason: 'asked' | 'lost';
-  /** His call. */
+  /** The original call. */
   readonly ofCallId: string;
-  /** The service address that it came to: with it the place goes to the partner. */
+  /** The home node of the service address on which the call arrived. The entry moves with that address. */
   readonly home: string;
-  /** Calls that were made to him, and not answered. */
+  /** Number of unanswered attempts. */
   readonly attempts: number;
-  /** Not sooner. */
+  /** The earliest time for the next attempt. */
   readonly dueWallMs: number;
-  /** An emergency that was not reached: never due any more, it keeps its place until somebody takes care of it. */
+  /**
+   * Set on an emergency whose attempts are exhausted. It is never due again but stays queued until a user handles it.
+   */
   readonly isGivenUp?: true;
 }
 
 export interface QueueEntry {
-  /** Of a place of a callback: an id of its own. */
+  /** The call ID; a callback entry has an ID of its own. */
   readonly callId: string;
   readonly departmentId: string;
-  /** Larger goes first; 0 is ordinary. */
+  /** Higher goes first; 0 is normal. */
   readonly priority: number;
-  /** All of them are needed. */
+  /** Skills that a seat must all have. */
   readonly skills: readonly string[];
-  /** The waiting clock: it goes on when the call changes its department, its node, or is put back. */
+  /**
+   * When the caller started waiting. Unchanged when the call moves to another department or node, or is re-enqueued.
+   */
   readonly arrivedWallMs: number;
-  /** Of the department it is in now: its maximum wait counts from here. */
+  /** When the call entered its current department; the maximum wait counts from here. */
   readonly enteredWallMs: number;
   /** Which node has the caller's media. */
   readonly mediaNode: string;
   readonly emergency: EmergencyMark | undefined;
   readonly offer: Offer | undefined;
-  /** Offers that were made, for the next id. */
+  /** Number of offers made, used for the next offer ID. */
   readonly offersMade: number;
-  /** Seats that did not take it, and until when they are passed over. */
-  readonly passedOver: Readonly<Record<string, number>>;
+  /** The time until which each seat that did not take the call is skipped, keyed by seat ID. */
+  readonly skippedUntil: Readonly<Record<string, number>>;
   readonly isCallbackOffered: boolean;
   /** Undefined before the first announcement. */
   readonly announcedWallMs: number | undefined;
-  /** Only of who is to be called back. */
+  /** Set only on a callback request. */
   readonly callback?: Callback;
 }
 
-/** Who is called back waits for that before he waits for a seat. */
+/** Whether the entry may be offered a seat. A callback must reach its due time first. */
 export function isDue({ callback }: QueueEntry, nowWallMs: number): boolean {
   return callback === undefined || callback.dueWallMs <= nowWallMs;
 }
 
-/** When an emergency begins to ring: who hears it, and when, counts from there. */
+/** Returns when an emergency starts ringing; the escalation stages count from then. */
 export function ringsSince({ sinceWallMs }: EmergencyMark, { callback }: QueueEntry): number {
   return Math.max(sinceWallMs, callback?.dueWallMs ?? 0);
 }
 
-/** What has to be said of a caller; the rest begins empty. */
+/** The fields required to create an entry; the others start empty. */
 export type NewEntry = Pick<
   QueueEntry,
   'callId' | 'departmentId' | 'priority' | 'skills' | 'arrivedWallMs' | 'mediaNode' | 'callback'
@@ -92,7 +102,7 @@ export function openEntry(entry: NewEntry, nowWallMs: number): QueueEntry {
     emergency: undefined,
     offer: undefined,
     offersMade: 0,
-    passedOver: {},
+    skippedUntil: {},
     isCallbackOffered: false,
     announcedWallMs: undefined,
   };

@@ -4,16 +4,19 @@ import type { HandlingTimes } from './estimate-wait.js';
 import type { QueueEntry } from './queue-entry.js';
 import type { Seat } from './seat.js';
 
-/** From one queue to the other. */
+/** Messages between the two ACDs. */
 export type QueueMessage =
-  /** A caller of the sender's. */
+  /** A queue entry of the sender. */
   | { readonly kind: 'entry'; readonly entry: QueueEntry }
   | { readonly kind: 'entryGone'; readonly callId: string }
-  /** How long calls of the department take, after one of the sender's: callers of both nodes hear the same estimate. */
+  /**
+   * The department's handling times after one of the sender's calls, so that callers on both nodes hear the same
+   * estimate.
+   */
   | { readonly kind: 'handling'; readonly departmentId: string; readonly times: HandlingTimes }
-  /** A seat that the sender dispatches, for its queue and for people. */
+  /** A seat that the sender dispatches. `seat` is for the ACD; `seatState` is the agent state shown to users. */
   | { readonly kind: 'seat'; readonly seat: Seat }
-  /** A seat of the sender's is free for the receiver's caller, and what came of it. */
+  /** Offers one of the sender's free seats to a caller on the receiver. The next two messages report the outcome. */
   | { readonly kind: 'askPartner'; readonly callId: string; readonly seatId: string }
   | { readonly kind: 'turnDown'; readonly callId: string; readonly seatId: string }
   | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome };

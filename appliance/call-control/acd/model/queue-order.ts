@@ -1,12 +1,12 @@
 /**
- * Who is next. One order for all who wait, whichever department and node they came by:
+ * The queue order, which is the same across all departments and both nodes:
  *
- * 1. emergencies, the one that has been one for longest first,
- * 2. then by priority, which grows by one with each `ageingMs` of waiting,
- * 3. then by arrival; two of the same millisecond by their ids, so that both nodes see one order.
+ * 1. Emergencies, longest-standing first.
+ * 2. Priority, which grows by one for each `ageingMs` of waiting.
+ * 3. Arrival time, with ties broken by ID so that both nodes agree.
  *
- * Bound on starvation: once a call of priority p has waited (q - p) * ageingMs, no call of priority q that arrives
- * after that goes before it.
+ * Starvation bound: once a call of priority p has waited (q - p) * ageingMs, no call of priority q that arrives later
+ * is served before it.
  */
 import type { QueueEntry } from './queue-entry.js';
 
@@ -34,12 +34,14 @@ export function compareEntries(a: QueueEntry, b: QueueEntry, ageingMs: number, n
   return a.callId < b.callId ? -1 : 1;
 }
 
-/** First to last. */
+/** Returns the entries sorted from first to last. */
 export function inOrder(entries: Iterable<QueueEntry>, ageingMs: number, nowWallMs: number): QueueEntry[] {
   return [...entries].sort((a, b) => compareEntries(a, b, ageingMs, nowWallMs));
 }
 
-/** Place in its department, from 1: what the caller is told. Who is not called any more goes before nobody. */
+/**
+ * Returns the 1-based position within the department, as announced to the caller. Abandoned callbacks are not counted.
+ */
 export function positionOf(entry: QueueEntry, order: readonly QueueEntry[]): number {
   const ahead = order.filter(
     ({ departmentId, callback }) => departmentId === entry.departmentId && callback?.isGivenUp !== true,

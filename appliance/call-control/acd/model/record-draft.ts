@@ -1,18 +1,18 @@
 /**
- * A record while one event is worked on: read as it is, copied with its first change. Most events change one of a
- * hundred seats or none, and calls of a busy minute bring thousands of events.
+ * A copy-on-write record used while one event is processed. Most events change at most one of a hundred seats, and a
+ * busy minute brings thousands of events.
  */
 export class RecordDraft<T> {
   #record: Readonly<Record<string, T>>;
   #own: Record<string, T> | undefined;
-  /** Changes until now. */
+  /** Number of changes so far. */
   changes = 0;
 
   constructor(record: Readonly<Record<string, T>>) {
     this.#record = record;
   }
 
-  /** The same object as at the beginning when nothing has changed. */
+  /** The current record; the original object if nothing has changed. */
   get record(): Readonly<Record<string, T>> {
     return this.#record;
   }
@@ -25,7 +25,7 @@ export class RecordDraft<T> {
     return Object.hasOwn(this.#record, id);
   }
 
-  /** As they are now: what changes later is not among them. */
+  /** Returns a snapshot that does not reflect later changes. */
   values(): T[] {
     return Object.values(this.#record);
   }

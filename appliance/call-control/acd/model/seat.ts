@@ -1,51 +1,51 @@
-/** A desk phone with whoever sits at it, as the queue sees it. Facts only, as JSON. */
+/** A desk phone and its agent, as the ACD sees them. Plain JSON. */
 
-/** Whether it rings is no state of its own: the offer of a call says so (queue-entry.ts). */
+/** Ringing is not a seat state; it is recorded in the call's offer (queue-entry.ts). */
 export type SeatState =
-  /** Nobody has logged in. */
+  /** No agent is logged in. */
   | 'loggedOut'
   | 'ready'
-  /** The call-taker has said so, or did not answer; `reason` says which. */
+  /** The agent chose this state or missed calls; `reason` says which. */
   | 'notReady'
   | 'talking'
   | 'wrapUp';
 
 export interface Seat {
   readonly seatId: string;
-  readonly callTakerId: string | undefined;
+  readonly agentId: string | undefined;
   readonly state: SeatState;
-  /** Of `notReady`. */
+  /** The reason for `notReady`. */
   readonly reason: string | undefined;
   readonly departmentIds: readonly string[];
-  /** Level by skill, larger is better. */
+  /** Skill levels, keyed by skill; higher is better. */
   readonly skills: Readonly<Record<string, number>>;
-  /** It may be rung for an emergency, and counts for the reserve. */
+  /** Whether the seat is preferred for emergencies and counts towards the reserve. */
   readonly takesEmergencies: boolean;
   /** The phone is registered. */
   readonly isReachable: boolean;
-  /** The node that alone offers calls to it (continuity.md, rule 16). */
+  /** The only node that offers calls to this seat (continuity.md, rule 16). */
   readonly dispatchNode: string;
-  /** Since when it has been ready; longest idle goes by it. */
+  /** When the seat became ready; used by the longest-idle strategy. */
   readonly idleSinceWallMs: number;
   readonly callsTaken: number;
-  /** Offers in a row that it did not answer. */
+  /** Number of consecutive unanswered offers. */
   readonly unanswered: number;
 }
 
-/** What others say of a seat; the rest the queue keeps itself. */
-export type SeatFacts = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered'>;
+/** The seat fields that are reported to the ACD; it maintains the others itself. */
+export type SeatUpdate = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered'>;
 
-/** Whether it takes its share of the calls: who is on a break does not. */
+/** Whether the seat takes its share of calls, which excludes an agent on a break. */
 export function isAtWork(state: SeatState): boolean {
   return state !== 'loggedOut' && state !== 'notReady';
 }
 
-/** Whether a call can be offered, unless one rings there. */
+/** Whether the seat can be offered a call, provided it is not already ringing. */
 export function isFree(seat: Seat): boolean {
   return seat.state === 'ready' && seat.isReachable;
 }
 
-/** Whether it goes on ringing: who says that he is not ready does not want the call, but an emergency rings on. */
+/** Whether the seat may keep ringing. Going not ready stops an ordinary call but not an emergency. */
 export function canRing(
   { isReachable, state }: Pick<Seat, 'isReachable' | 'state'>,
   isEmergency: boolean,

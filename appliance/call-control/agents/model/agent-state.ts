@@ -1,6 +1,6 @@
 /**
- * What a call-taker does at a seat. Pure. The queue is told the state of the seat (acd/model/seat.ts); who may log in is
- * decided before (pin-attempts.ts).
+ * The state machine of an agent at a seat. Pure. The ACD is notified of the seat's state (queue/seat.ts); logins are
+ * authorised beforehand (pin-attempts.ts).
  *
  *     loggedOut ──login──► ready ◄──────────── ready ─────────────┐
  *         ▲                 │  │                                   │
@@ -9,132 +9,132 @@
  *  (from any, after         ▼                    ▼
  *   the call at once)    talking ──callEnded──► wrapUp ──disposition, time over──► ready or notReady
  *
- * - loggedOut: the phone is a phone; nobody answers the queue there.
+ * - loggedOut: the phone works as an ordinary extension and gets no queue calls.
  * - ready: calls are offered.
- * - notReady: none are, for the reason that was said; an emergency rings all the same.
- * - talking: in a call, whoever began it. What is asked for meanwhile is kept for its end.
- * - wrapUp: writes up the call, for `wrapUpMs` at most.
+ * - notReady: no calls are offered, for the given reason; emergencies still ring.
+ * - talking: in a call, inbound or outbound. State changes requested meanwhile apply when it ends.
+ * - wrapUp: the agent is doing after-call work, for at most `wrapUpMs`.
  *
- * It survives the node: deadlines are wall-clock times, and what comes after a call is part of the state.
+ * The state survives a node failure: deadlines are wall-clock times, and the state to enter after a call is stored.
  */
 
-export type CallTakerStateName = 'loggedOut' | 'ready' | 'notReady' | 'talking' | 'wrapUp';
+export type AgentStateName = 'loggedOut' | 'ready' | 'notReady' | 'talking' | 'wrapUp';
 
-/** Where a call-taker goes when a call and its wrap-up are over. */
+/** The state that an agent enters when a call and its wrap-up have ended. */
 export type AfterCall = 'ready' | 'notReady' | 'loggedOut';
 
-export interface CallTakerState {
-  readonly name: CallTakerStateName;
+export interface AgentState {
+  readonly name: AgentStateName;
   /** Undefined only when logged out. */
-  readonly callTakerId: string | undefined;
+  readonly agentId: string | undefined;
   readonly seatId: string;
   readonly sinceWallMs: number;
-  /** Of `notReady`, and of what comes after a call. */
+  /** The not-ready reason, either current or to be applied after the call. */
   readonly reason: string | undefined;
   readonly after: AfterCall;
-  /** Of the call that is being written up, and until when. */
+  /** The current call or the call in wrap-up; the next field is the wrap-up deadline. */
   readonly callId: string | undefined;
   readonly wrapUpUntilWallMs: number | undefined;
-  /** The last one of a queue without a disposition: it can still be noted when the time to write it up is over. */
-  readonly unnotedCallId: string | undefined;
+  /** The last queue call without a disposition. One can still be entered after the wrap-up time has expired. */
+  readonly pendingDispositionCallId: string | undefined;
 }
 
-export type CallTakerEvent =
-  | { readonly kind: 'login'; readonly callTakerId: string }
+export type AgentEvent =
+  | { readonly kind: 'login'; readonly agentId: string }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ready' }
   | { readonly kind: 'notReady'; readonly reason: string }
   | { readonly kind: 'callBegan'; readonly callId: string }
-  /** @property needsWrapUp a call of the queue; one that the call-taker made privately needs none */
+  /** @property needsWrapUp True for a queue call, false for a call that the agent placed directly. */
   | { readonly kind: 'callEnded'; readonly callId: string; readonly needsWrapUp: boolean }
   | { readonly kind: 'disposition'; readonly callId: string; readonly code: string }
   /** Time has passed; see `wrapUpUntilWallMs`. */
   | { readonly kind: 'tick' };
 
-export type CallTakerEffect =
-  /** The seat as the queue has to see it. */
-  | { readonly kind: 'seatChanged'; readonly state: CallTakerStateName; readonly reason: string | undefined }
+export type AgentEffect =
+  /** The seat state to report to the ACD. */
+  | { readonly kind: 'seatChanged'; readonly state: AgentStateName; readonly reason: string | undefined }
   | { readonly kind: 'dispositionNoted'; readonly callId: string; readonly code: string }
-  /** The wrap-up ended without one. */
+  /** Wrap-up ended without a disposition. */
   | { readonly kind: 'dispositionMissing'; readonly callId: string }
-  | { readonly kind: 'ignored'; readonly event: CallTakerEvent['kind']; readonly why: string };
+  | { readonly kind: 'ignored'; readonly event: AgentEvent['kind']; readonly why: string };
 
-export interface CallTakerStep {
-  readonly state: CallTakerState;
-  readonly effects: readonly CallTakerEffect[];
+export interface AgentStep {
+  readonly state: AgentState;
+  readonly effects: readonly AgentEffect[];
 }
 
-export interface CallTakerSettings {
+export interface AgentSettings {
   readonly wrapUpMs: number;
 }
 
-export function openSeat(seatId: string, nowWallMs: number): CallTakerState {
+export function openSeat(seatId: string, nowWallMs: number): AgentState {
   return {
     name: 'loggedOut',
-    callTakerId: undefined,
+    agentId: undefined,
     seatId,
     sinceWallMs: nowWallMs,
     reason: undefined,
     after: 'ready',
     callId: undefined,
     wrapUpUntilWallMs: undefined,
-    unnotedCallId: undefined,
+    pendingDispositionCallId: undefined,
   };
 }
 
-function ignore(state: CallTakerState, event: CallTakerEvent, why: string): CallTakerStep {
+function ignore(state: AgentState, event: AgentEvent, why: string): AgentStep {
   return { state, effects: [{ kind: 'ignored', event: event.kind, why }] };
 }
 
-function stay(state: CallTakerState, changes: Partial<CallTakerState>): CallTakerStep {
+function stay(state: AgentState, changes: Partial<AgentState>): AgentStep {
   return { state: { ...state, ...changes }, effects: [] };
 }
 
-/** A state of the seat that the queue hears of. */
+/** Enters a state and reports it to the ACD. */
 function enter(
-  state: CallTakerState,
-  name: CallTakerStateName,
+  state: AgentState,
+  name: AgentStateName,
   nowWallMs: number,
-  changes: Partial<CallTakerState> = {},
-): CallTakerStep {
+  changes: Partial<AgentState> = {},
+): AgentStep {
   const idle = { callId: undefined, wrapUpUntilWallMs: undefined, after: 'ready' } as const;
   const next = { ...state, ...idle, reason: undefined, name, sinceWallMs: nowWallMs, ...changes };
   return { state: next, effects: [{ kind: 'seatChanged', state: name, reason: next.reason }] };
 }
 
-function leave(state: CallTakerState, nowWallMs: number): CallTakerStep {
-  return enter(state, 'loggedOut', nowWallMs, { callTakerId: undefined, unnotedCallId: undefined });
+function leave(state: AgentState, nowWallMs: number): AgentStep {
+  return enter(state, 'loggedOut', nowWallMs, { agentId: undefined, pendingDispositionCallId: undefined });
 }
 
-/** What whoever sat there before has not noted is not for her to note. */
-function logIn(state: CallTakerState, callTakerId: string, nowWallMs: number): CallTakerStep {
-  return enter(state, 'ready', nowWallMs, { callTakerId, unnotedCallId: undefined });
+/** Logs an agent in. The new agent cannot enter a disposition for the previous agent's call. */
+function logIn(state: AgentState, agentId: string, nowWallMs: number): AgentStep {
+  return enter(state, 'ready', nowWallMs, { agentId, pendingDispositionCallId: undefined });
 }
 
-/** To what was asked for while the call went on. */
-function goOn(state: CallTakerState, nowWallMs: number): CallTakerStep {
+/** Enters the state that was requested during the call. */
+function enterAfterCallState(state: AgentState, nowWallMs: number): AgentStep {
   if (state.after === 'loggedOut') return leave(state, nowWallMs);
   if (state.after === 'notReady') return enter(state, 'notReady', nowWallMs, { reason: state.reason });
   return enter(state, 'ready', nowWallMs);
 }
 
-function wish(event: CallTakerEvent): Partial<CallTakerState> | undefined {
+function requestedAfterCall(event: AgentEvent): Partial<AgentState> | undefined {
   if (event.kind === 'ready') return { after: 'ready', reason: undefined };
   if (event.kind === 'notReady') return { after: 'notReady', reason: event.reason };
   return event.kind === 'logout' ? { after: 'loggedOut' } : undefined;
 }
 
-function talk(state: CallTakerState, callId: string, after: AfterCall, nowWallMs: number): CallTakerStep {
+function talk(state: AgentState, callId: string, after: AfterCall, nowWallMs: number): AgentStep {
   const reason = after === 'notReady' ? state.reason : undefined;
   return enter(state, 'talking', nowWallMs, { callId, after, reason });
 }
 
-function onIdle(state: CallTakerState, event: CallTakerEvent, nowWallMs: number): CallTakerStep {
+function onIdle(state: AgentState, event: AgentEvent, nowWallMs: number): AgentStep {
   switch (event.kind) {
     case 'login':
-      return state.name === 'ready' && state.callTakerId === event.callTakerId
+      return state.name === 'ready' && state.agentId === event.agentId
         ? ignore(state, event, 'logged in already')
-        : logIn(state, event.callTakerId, nowWallMs);
+        : logIn(state, event.agentId, nowWallMs);
     case 'logout':
       return leave(state, nowWallMs);
     case 'ready':
@@ -144,12 +144,12 @@ function onIdle(state: CallTakerState, event: CallTakerEvent, nowWallMs: number)
     case 'notReady':
       return enter(state, 'notReady', nowWallMs, { reason: event.reason });
     case 'callBegan': {
-      // Who was taken out because nobody answered is there after all.
+      // An agent who was made not ready for not answering is evidently present.
       const isOnBreak = state.name === 'notReady' && state.reason !== 'noAnswer';
       return talk(state, event.callId, isOnBreak ? 'notReady' : 'ready', nowWallMs);
     }
     case 'disposition':
-      return event.callId === state.unnotedCallId
+      return event.callId === state.pendingDispositionCallId
         ? noteDisposition(state, event)
         : ignore(state, event, 'there is no call');
     case 'callEnded':
@@ -159,84 +159,97 @@ function onIdle(state: CallTakerState, event: CallTakerEvent, nowWallMs: number)
   }
 }
 
-function onLoggedOut(state: CallTakerState, event: CallTakerEvent, nowWallMs: number): CallTakerStep {
-  if (event.kind === 'login') return logIn(state, event.callTakerId, nowWallMs);
+function onLoggedOut(state: AgentState, event: AgentEvent, nowWallMs: number): AgentStep {
+  if (event.kind === 'login') return logIn(state, event.agentId, nowWallMs);
   return event.kind === 'tick' ? stay(state, {}) : ignore(state, event, 'nobody is logged in');
 }
 
 function onTalking(
-  state: CallTakerState,
-  event: CallTakerEvent,
+  state: AgentState,
+  event: AgentEvent,
   nowWallMs: number,
-  { wrapUpMs }: CallTakerSettings,
-): CallTakerStep {
-  const wanted = wish(event);
+  { wrapUpMs }: AgentSettings,
+): AgentStep {
+  const wanted = requestedAfterCall(event);
   if (wanted !== undefined) return stay(state, wanted);
   if (event.kind === 'tick') return stay(state, {});
   if (event.kind === 'disposition' && event.callId === state.callId) return noteDisposition(state, event);
   if (event.kind !== 'callEnded') return ignore(state, event, 'in a call');
   if (event.callId !== state.callId) return ignore(state, event, 'it is another call');
-  if (!event.needsWrapUp) return goOn(state, nowWallMs);
+  if (!event.needsWrapUp) return enterAfterCallState(state, nowWallMs);
   const { after, reason, callId } = state;
-  const unnotedCallId = callId;
-  if (wrapUpMs === 0) return goOn({ ...state, unnotedCallId }, nowWallMs);
+  const pendingDispositionCallId = callId;
+  if (wrapUpMs === 0) return enterAfterCallState({ ...state, pendingDispositionCallId }, nowWallMs);
   const wrapUpUntilWallMs = nowWallMs + wrapUpMs;
-  return enter(state, 'wrapUp', nowWallMs, { after, reason, callId, wrapUpUntilWallMs, unnotedCallId });
+  return enter(state, 'wrapUp', nowWallMs, {
+    after,
+    reason,
+    callId,
+    wrapUpUntilWallMs,
+    pendingDispositionCallId,
+  });
 }
 
 function noteDisposition(
-  state: CallTakerState,
-  { callId, code }: Extract<CallTakerEvent, { kind: 'disposition' }>,
-): CallTakerStep {
-  const unnotedCallId = callId === state.unnotedCallId ? undefined : state.unnotedCallId;
-  return { state: { ...state, unnotedCallId }, effects: [{ kind: 'dispositionNoted', callId, code }] };
+  state: AgentState,
+  { callId, code }: Extract<AgentEvent, { kind: 'disposition' }>,
+): AgentStep {
+  const pendingDispositionCallId =
+    callId === state.pendingDispositionCallId ? undefined : state.pendingDispositionCallId;
+  return {
+    state: { ...state, pendingDispositionCallId },
+    effects: [{ kind: 'dispositionNoted', callId, code }],
+  };
 }
 
-function onWrittenUp(
-  state: CallTakerState,
-  event: Extract<CallTakerEvent, { kind: 'disposition' }>,
+function onWrapUpDisposition(
+  state: AgentState,
+  event: Extract<AgentEvent, { kind: 'disposition' }>,
   nowWallMs: number,
-): CallTakerStep {
+): AgentStep {
   if (event.callId !== state.callId) return ignore(state, event, 'it is another call');
   const noted = noteDisposition(state, event);
-  const next = goOn(noted.state, nowWallMs);
+  const next = enterAfterCallState(noted.state, nowWallMs);
   return { state: next.state, effects: [...noted.effects, ...next.effects] };
 }
 
-function onWrapUp(state: CallTakerState, event: CallTakerEvent, nowWallMs: number): CallTakerStep {
+function onWrapUp(state: AgentState, event: AgentEvent, nowWallMs: number): AgentStep {
   const { wrapUpUntilWallMs = 0 } = state;
   switch (event.kind) {
     case 'disposition':
-      return onWrittenUp(state, event, nowWallMs);
+      return onWrapUpDisposition(state, event, nowWallMs);
     case 'tick':
       return nowWallMs < wrapUpUntilWallMs
         ? stay(state, {})
-        : withoutDisposition(state, goOn(state, nowWallMs));
+        : withoutDisposition(state, enterAfterCallState(state, nowWallMs));
     case 'ready':
     case 'notReady':
     case 'logout':
-      // Who says so has written up enough.
-      return withoutDisposition(state, goOn({ ...state, ...wish(event) }, nowWallMs));
+      // An explicit state change ends wrap-up early.
+      return withoutDisposition(
+        state,
+        enterAfterCallState({ ...state, ...requestedAfterCall(event) }, nowWallMs),
+      );
     case 'login':
-      return withoutDisposition(state, logIn(state, event.callTakerId, nowWallMs));
+      return withoutDisposition(state, logIn(state, event.agentId, nowWallMs));
     case 'callBegan':
-      // An emergency, or a call that the call-taker makes: the wrap-up is given up, but not the break that was to follow it.
+      // An emergency or an outgoing call ends wrap-up but keeps a break that was due to follow it.
       return withoutDisposition(state, talk(state, event.callId, state.after, nowWallMs));
     case 'callEnded':
       return ignore(state, event, 'writing up a call');
   }
 }
 
-function withoutDisposition({ callId = '' }: CallTakerState, next: CallTakerStep): CallTakerStep {
+function withoutDisposition({ callId = '' }: AgentState, next: AgentStep): AgentStep {
   return { state: next.state, effects: [{ kind: 'dispositionMissing', callId }, ...next.effects] };
 }
 
-export function nextCallTakerState(
-  state: CallTakerState,
-  event: CallTakerEvent,
+export function nextAgentState(
+  state: AgentState,
+  event: AgentEvent,
   nowWallMs: number,
-  settings: CallTakerSettings,
-): CallTakerStep {
+  settings: AgentSettings,
+): AgentStep {
   switch (state.name) {
     case 'loggedOut':
       return onLoggedOut(state, event, nowWallMs);

@@ -1,4 +1,4 @@
-/** Where a seat's phones are reached: its registrations (RFC 3261 10.3, RFC 5626). Pure; facts as JSON. */
+/** The registrations of a seat's phones (RFC 3261 10.3, RFC 5626). Pure; the state is plain JSON. */
 import type { RegisterAnswer, RegisterRequest } from '../../ports/signalling-port.js';
 
 export interface Binding {
@@ -6,7 +6,7 @@ export interface Binding {
   readonly untilWallMs: number;
   readonly instance: string | undefined;
   readonly regId: number | undefined;
-  /** An older REGISTER of the same Call-ID changes nothing (RFC 3261 10.3 step 7). */
+  /** An older REGISTER with the same Call-ID is ignored (RFC 3261 10.3 step 7). */
   readonly sipCallId: string;
   readonly cseq: number;
   readonly sinceWallMs: number;
@@ -15,7 +15,7 @@ export interface Binding {
 export interface RegistrarRules {
   readonly expiresSecondsMin: number;
   readonly expiresSecondsMax: number;
-  /** Flows of one phone count apart. */
+  /** Maximum bindings per seat. Each flow of a phone counts separately. */
   readonly bindingsMax: number;
 }
 
@@ -30,14 +30,14 @@ export interface Registration {
   readonly answer: RegisterAnswer;
 }
 
-/** Phones that register anew just when the old registration ends are there all the time. */
+/** Grace period that keeps a phone reachable if it re-registers just as its registration expires. */
 const LATE_REGISTER_MS = 15_000;
 
 export function liveBindings(bindings: readonly Binding[], nowWallMs: number): readonly Binding[] {
   return bindings.filter(({ untilWallMs }) => untilWallMs + LATE_REGISTER_MS > nowWallMs);
 }
 
-/** User part, host and port of a contact: without an instance they tell registrations apart. */
+/** Returns the user, host and port of a contact. They identify a binding that has no instance ID. */
 function addressOf(uri: string): string {
   return uri.replace(/^sips?:/i, '').split(/[;?]/, 1)[0] ?? '';
 }
@@ -65,7 +65,10 @@ function answerWith(
   return { status, contacts, ...rest };
 }
 
-/** @returns what is registered then, and what the phone is told */
+/**
+ * Applies a REGISTER.
+ * @returns The resulting bindings and the response for the phone.
+ */
 export function applyRegister(
   before: readonly Binding[],
   request: RegisterRequest,
@@ -83,7 +86,7 @@ export function applyRegister(
       return { bindings: live, answer };
     }
     const known = bindings.find((one) => isSame(one, contact));
-    // Sent again, or overtaken by a later one: nothing changes, and that is said.
+    // A retransmitted or reordered REGISTER changes nothing; the response lists the current bindings.
     if (known !== undefined && isOld(known, request)) continue;
     const others = bindings.filter((one) => one !== known);
     const { uri, instance, regId } = contact;
@@ -93,15 +96,16 @@ export function applyRegister(
     const binding = { uri, instance, regId, untilWallMs, sipCallId, cseq, sinceWallMs };
     bindings = asked === 0 ? others : [...others, binding];
   }
-  // A phone that forgets what it registered must not lock itself out: the oldest goes.
+  // Evict the oldest binding, so that a phone that forgets its registrations does not lock itself out.
   bindings = bindings.slice(-bindingsMax);
   return { bindings, answer: answerWith(200, bindings, nowWallMs) };
 }
 
 /**
- * Devices ring at the same time, the flows of one device one after another, the newest first. Two contacts of the same
- * instance, or without one of the same user part and host, are one device: two phones may share the account of a seat.
- * @param registrars what is registered at each node, the one whose flows come first before the other
+ * Groups contacts by device. Devices ring in parallel; the flows of one device are tried in turn, newest first.
+ * Contacts belong to one device if they have the same instance ID or, without one, the same user and host. Two phones
+ * may share a seat's account.
+ * @param registrars The bindings on each node, with the preferred node first.
  */
 export function planDevices(
   registrars: readonly (readonly Binding[])[],

@@ -1,13 +1,17 @@
-/** What phones are told that watch a seat. Pure. */
+/** NOTIFY bodies for BLF and MWI subscriptions. Pure. */
 import type { Notice } from '../../ports/signalling-port.js';
 
-/** As RFC 4235 4.1.1 names the states of a dialog: nothing, ringing, in a call. */
-export type LampState = 'terminated' | 'early' | 'confirmed';
+/** Dialog states as named in RFC 4235 4.1.1: idle, ringing and in a call. */
+export type BlfState = 'terminated' | 'early' | 'confirmed';
 
-/** @param extension digits: nothing of it has to be escaped @param version from 0, higher with each (RFC 4235 4.1) */
-export function dialogInfo(extension: string, state: LampState, version: number): Notice {
+/**
+ * Builds a dialog-info body for BLF.
+ * @param extension Digits only, so it needs no escaping.
+ * @param version Starts at 0 and increases with each notification (RFC 4235 4.1).
+ */
+export function dialogInfo(extension: string, state: BlfState, version: number): Notice {
   const entity = `sip:${extension}@localhost`;
-  // Also of a free seat: some phones keep the lamp lit as long as no dialog is said to have ended.
+  // Include a dialog for an idle seat too: some phones keep the BLF lit until they see a terminated dialog.
   const dialog = `<dialog id="${extension}" direction="recipient"><state>${state}</state></dialog>`;
   return {
     contentType: 'application/dialog-info+xml',
@@ -18,7 +22,10 @@ export function dialogInfo(extension: string, state: LampState, version: number)
   };
 }
 
-/** @param waiting who are to be called back (RFC 3842 3.5) */
+/**
+ * Builds a message-summary body for MWI (RFC 3842 3.5).
+ * @param waiting The number of pending callbacks.
+ */
 export function messageSummary(waiting: number): Notice {
   return {
     contentType: 'application/simple-message-summary',

@@ -1,22 +1,22 @@
 /**
- * How often a PIN may be tried. Pure; one record for each call-taker and one for each seat, so that neither guessing at
- * one person's PIN from everywhere nor guessing at everybody's from one phone gets far.
+ * Rate-limits PIN attempts. Pure. There is one record per agent and one per seat, which stops both guessing one agent's
+ * PIN from many phones and guessing many PINs from one phone.
  */
 
 export interface PinAttempts {
   readonly failures: number;
-  /** Until then nothing is compared. */
+  /** No PIN is checked before this time. */
   readonly lockedUntilWallMs: number;
   readonly lastWallMs: number;
 }
 
 export interface PinRules {
-  /** Failures that cost nothing. */
+  /** Number of failures allowed before the first lockout. */
   readonly free: number;
-  /** After the next one; twice as long after each further one. */
+  /** Duration of the first lockout; it doubles with each further failure. */
   readonly lockMs: number;
   readonly lockMsMax: number;
-  /** Without a failure for so long all is forgotten. */
+  /** The failure count resets after this long without a failure. */
   readonly forgetMs: number;
 }
 
@@ -29,13 +29,13 @@ export const DEFAULT_PIN_RULES: PinRules = {
 
 export const NO_ATTEMPTS: PinAttempts = { failures: 0, lockedUntilWallMs: 0, lastWallMs: 0 };
 
-/** @returns milliseconds to wait; 0: it may be tried */
+/** Returns the remaining lockout in milliseconds; 0 if a PIN may be tried now. */
 export function pinWaitMs(attempts: PinAttempts, nowWallMs: number): number {
   return Math.max(0, attempts.lockedUntilWallMs - nowWallMs);
 }
 
-/** Nothing of it counts any more. */
-export function isForgotten(attempts: PinAttempts, nowWallMs: number, { forgetMs }: PinRules): boolean {
+/** Whether the record has expired and can be deleted. */
+export function isExpired(attempts: PinAttempts, nowWallMs: number, { forgetMs }: PinRules): boolean {
   return nowWallMs - attempts.lastWallMs > forgetMs && pinWaitMs(attempts, nowWallMs) === 0;
 }
 
@@ -45,12 +45,12 @@ export function afterPin(
   nowWallMs: number,
   rules: PinRules,
 ): PinAttempts {
-  // With its time: what another node remembers of before is older.
+  // Keep the timestamp so that this reset wins over an older record on another node.
   if (wasRight) return { ...NO_ATTEMPTS, lastWallMs: nowWallMs };
   const isOld = nowWallMs - attempts.lastWallMs > rules.forgetMs;
   const failures = (isOld ? 0 : attempts.failures) + 1;
   const beyond = failures - rules.free;
-  // The exponent is bounded, so that nobody overflows it by patience.
+  // Cap the exponent so that many failures cannot overflow it.
   const lockMs = beyond <= 0 ? 0 : Math.min(rules.lockMs * 2 ** Math.min(beyond - 1, 20), rules.lockMsMax);
   return { failures, lockedUntilWallMs: nowWallMs + lockMs, lastWallMs: nowWallMs };
 }

@@ -1,23 +1,23 @@
 /** Messages that the seat registry exchanges with the partner node. */
 import type { Binding } from './bindings.js';
-import type { CallTakerState } from './agent-state.js';
+import type { AgentState } from './agent-state.js';
 import type { PinAttempts } from './pin-attempts.js';
 
 export type SeatMessage =
-  /** The sender was busy with calls that are the receiver's now: all is to be told once more. */
+  /** Requests a full resync, because the sender was handling calls that now belong to the receiver. */
   | { readonly kind: 'again' }
   | {
       readonly kind: 'seatState';
       readonly seatId: string;
-      readonly state: CallTakerState;
-      /** Of the service address with which the seat goes. */
+      readonly state: AgentState;
+      /** Generation of the service address that the seat belongs to. */
       readonly generation: number;
     }
-  /** What is registered at the sender, whoever dispatches the seat. */
+  /** A seat's registrations on the sender, whichever node dispatches the seat. */
   | { readonly kind: 'bindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
-  /** What was registered at the receiver, should it have forgotten: its live state does not outlive a power cut. */
+  /** The receiver's own registrations, in case it has lost them; live state does not survive a power failure. */
   | { readonly kind: 'yourBindings'; readonly seatId: string; readonly bindings: readonly Binding[] }
-  /** A call of the sender's at a seat that the receiver dispatches. */
+  /** One of the sender's calls occupies a seat that the receiver dispatches. */
   | { readonly kind: 'seatBusy'; readonly seatId: string; readonly callId: string }
   | {
       readonly kind: 'seatFree';
@@ -25,9 +25,9 @@ export type SeatMessage =
       readonly callId: string;
       readonly needsWrapUp: boolean;
     }
-  /** All seats that ring for calls of the sender's, for the lamps of the receiver's phones. */
+  /** All seats that are ringing for the sender's calls, for BLF on the receiver's phones. */
   | { readonly kind: 'ringing'; readonly seatIds: readonly string[] }
-  /** All seats whose phones are in a call to the sender itself, such as `*13`. */
+  /** All seats that are in a feature-code call to the sender, such as `*13`. */
   | { readonly kind: 'dialling'; readonly seatIds: readonly string[] }
-  /** Of a person or of a seat (pin-lockout.ts), wherever they were made. */
+  /** The PIN attempts of an agent or a seat (pin-locks.ts), on whichever node they were made. */
   | { readonly kind: 'pinAttempts'; readonly id: string; readonly attempts: PinAttempts };

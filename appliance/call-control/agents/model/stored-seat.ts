@@ -1,11 +1,11 @@
 /** The live-state record of a seat. */
 import type { Binding } from './bindings.js';
-import type { CallTakerState } from './agent-state.js';
+import type { AgentState } from './agent-state.js';
 
-/** What of a seat outlives this process. */
-export interface KeptSeat {
+/** The part of a seat's state that survives a process restart. */
+export interface PersistedSeat {
   readonly bindings: readonly Binding[];
-  /** At the partner, whose live state may be gone. */
+  /** Registrations on the partner, saved in case the partner loses its live state. */
   readonly partnerBindings?: readonly Binding[];
-  readonly state: CallTakerState;
+  readonly state: AgentState;
 }

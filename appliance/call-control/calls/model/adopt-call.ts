@@ -1,8 +1,9 @@
 /**
- * A call whose process is gone goes on in this one, from its state in live state. Pure.
+ * Resumes a call from live state after its process is gone. Pure.
  *
- * - answered callers: at once; who has hung up meanwhile is found by the dialogs that SIP still has.
- * - a caller who hears ringing: SIP gives us his INVITE again, and with it (`callerBack`) the call goes on.
+ * - An answered call resumes immediately. The dialogs that the SIP engine still has show which legs hung up in the
+ *   meantime.
+ * - An unanswered call resumes when the SIP engine redelivers its INVITE (`callerBack`).
  */
 import { CallDraft } from './call-draft.js';
 import type { CallState, CallTransition, Leg } from './call-types.js';
@@ -13,7 +14,10 @@ function legsOf({ caller, other, joining }: CallState): readonly Leg[] {
   return [caller, other, joining?.leg].filter((leg) => leg !== undefined);
 }
 
-/** @param alive legs whose dialogs are there */
+/**
+ * Computes the transition that adopts a call.
+ * @param alive The legs whose dialogs still exist.
+ */
 export function adoptCall(state: CallState, alive: ReadonlySet<string>, nowWallMs: number): CallTransition {
   if (state.name === 'ended')
     return { state, effects: [{ kind: 'close', reason: state.endReason ?? 'completed' }] };

@@ -1,4 +1,4 @@
-/** A call while one event is worked on: a copy that is changed, with what is to be done about it. */
+/** A mutable working copy of a call's state, plus the effects collected while one event is processed. */
 import type {
   CallEffect,
   CallEvent,
@@ -12,13 +12,16 @@ import type {
   Target,
 } from './call-types.js';
 
-/** Of whoever began the call, whatever a transfer makes of it. */
+/** Returns the ID of the leg that originated the call, regardless of later transfers. */
 export function callerLegId(callId: string): string {
   return `${callId}-0`;
 }
 
-/** A call-taker has raised an emergency: she and the patient talk on until an emergency seat has him. */
-export function talksOn({ name, other, transfer }: CallState): boolean {
+/**
+ * Whether an agent has escalated the call to an emergency and stays connected to the patient until an emergency seat
+ * answers.
+ */
+export function staysConnected({ name, other, transfer }: CallState): boolean {
   return name !== 'talking' && other !== undefined && transfer?.isReferred === false;
 }
 
@@ -61,7 +64,7 @@ export class CallDraft {
     return other?.legId === legId ? other : undefined;
   }
 
-  /** Who else is in the call. */
+  /** Returns the other leg of the call. */
   counterpart(legId: string): Leg | undefined {
     const { caller, other } = this.state;
     return caller.legId === legId ? other : caller;
@@ -100,9 +103,9 @@ export class CallDraft {
     }
   }
 
-  /** The party is out of this call, and its seat is free again. */
-  dismiss(leg: Leg, isOnThePhone: boolean): void {
-    if (isOnThePhone) this.do({ kind: 'endLeg', legId: leg.legId });
+  /** Removes a leg from the call and frees its seat. */
+  dismiss(leg: Leg, shouldHangUp: boolean): void {
+    if (shouldHangUp) this.do({ kind: 'endLeg', legId: leg.legId });
     this.freeSeat(leg);
   }
 
@@ -113,21 +116,22 @@ export class CallDraft {
   freeSeat({ party, legId }: Leg): void {
     if (party.kind !== 'seat') return;
     const { callId, departmentId, answeredWallMs, direction } = this.state;
-    // Whoever has asked a department has served nobody; a transfer may have made somebody else the caller.
+    // An agent who called a department served no caller and needs no wrap-up. Check the leg ID, because a transfer may
+    // have changed the caller.
     const hasAsked = direction === 'internal' && legId === callerLegId(callId);
     const needsWrapUp = departmentId !== undefined && answeredWallMs !== undefined && !hasAsked;
     this.do({ kind: 'seatFree', seatId: party.seatId, needsWrapUp });
   }
 
-  /** Everything of the call ends; legs that have ended are not in the state any more, or are named in `gone`. */
+  /** Ends the call and all its legs. Legs that have already ended must be absent from the state or passed as `gone`. */
   end(reason: EndReason, gone?: string): void {
     const { caller, other, place, transfer, joining, isEmergency } = this.state;
     this.stopRinging();
     if (place !== undefined)
       this.do({ kind: 'leaveQueue', why: reason === 'abandoned' ? 'abandoned' : 'elsewhere' });
-    // Who asks for it once more has it already.
+    // If the call ends because the caller requested the callback again, it already exists.
     if (place?.isPromised === true && place.trigger === undefined && reason !== 'callback')
-      this.do({ kind: 'keepPlace', place });
+      this.do({ kind: 'requestCallback', place });
     if (transfer?.isReferred === true && transfer.byLegId !== gone)
       this.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status: 487 });
     for (const leg of [caller, other, joining?.leg])
@@ -136,7 +140,7 @@ export class CallDraft {
     this.change({
       name: 'ended',
       endReason: reason,
-      // Who gives up has no place any more, and was one all the same.
+      // An abandoned call has no queue entry any more but must stay marked as an emergency.
       isEmergency: isEmergency || place?.trigger !== undefined,
       place: undefined,
       joining: undefined,

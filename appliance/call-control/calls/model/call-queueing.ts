@@ -1,10 +1,10 @@
-/** A call that nobody talks to yet: its place in a queue, and the legs that ring for it. */
-import { talksOn, type CallDraft } from './call-draft.js';
+/** Transitions of a call that is not connected yet: its queue position and the legs that are ringing for it. */
+import { staysConnected, type CallDraft } from './call-draft.js';
 import type { CallEvent, EndReason, Leg, Party, Place, RingingLeg, Target } from './call-types.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 
-/** Relay failures in a row after which a call is given up. */
-const JOINS_FAILED_MAX = 3;
+/** Number of consecutive rtpengine failures after which a call is ended. */
+const JOIN_FAILURES_MAX = 3;
 
 export function queue(draft: CallDraft, wanted: Place, rule?: string): void {
   const place = wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs: draft.nowWallMs };
@@ -12,11 +12,14 @@ export function queue(draft: CallDraft, wanted: Place, rule?: string): void {
   draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
   draft.change({ place, departmentId: place.departmentId });
   draft.do({ kind: 'enqueue', place });
-  if (!draft.state.caller.isAnswered) receive(draft, place);
+  if (!draft.state.caller.isAnswered) playInitialTreatment(draft, place);
 }
 
-/** Emergencies hear ringing until a person answers; everybody else is answered after a while, and hears music. */
-export function receive(draft: CallDraft, { trigger }: Place): void {
+/**
+ * An emergency caller hears ringback until a person answers. Any other caller is answered after a while and hears music
+ * on hold.
+ */
+export function playInitialTreatment(draft: CallDraft, { trigger }: Place): void {
   draft.do({ kind: trigger === undefined ? 'greetCaller' : 'ringBack' });
 }
 
@@ -53,35 +56,38 @@ function isSeat(party: Party, seatId: string): boolean {
   return party.kind === 'seat' && party.seatId === seatId;
 }
 
-/** The seat that answered has the call, or somebody else was quicker. */
+/** Applies the ACD's decision on a claim: the seat that answered gets the call unless another seat was faster. */
 function settleClaim(draft: CallDraft, leg: Leg, { kind }: OfferEvent): void {
   if (kind === 'offerGranted') {
     join(draft, leg);
     return;
   }
   draft.dismiss(leg, true);
-  seekAgain(draft);
+  returnToWaiting(draft);
 }
 
 function join(draft: CallDraft, leg: Leg): void {
   draft.stopRinging(true);
   const { caller, place, joining } = draft.state;
-  // Who answers outside of the queue, for instance the outside line, takes the call out of it.
+  // A leg that answers without a queue offer, such as the external fallback number, takes the call out of the queue.
   if (place !== undefined && joining?.offerId === undefined)
     draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
   if (caller.isAnswered) draft.do({ kind: 'stopMusic', legId: caller.legId });
   draft.do({ kind: 'join', legId: leg.legId, sdp: leg.sdp });
 }
 
-/** Nobody was joined: the place, if there was one, is taken again with the clock it had. */
-export function seekAgain(draft: CallDraft, reason: EndReason = 'noAnswer', status = 480): void {
+/**
+ * Returns a call to waiting after a failed bridge. If it had a queue position, it is re-enqueued with its original
+ * waiting time.
+ */
+export function returnToWaiting(draft: CallDraft, reason: EndReason = 'noAnswer', status = 480): void {
   const { place, caller } = draft.state;
   draft.change({ name: 'seeking', joining: undefined });
   if (place !== undefined) draft.do({ kind: 'enqueue', place });
-  if (talksOn(draft.state)) draft.do({ kind: 'restoreTalk' });
+  if (staysConnected(draft.state)) draft.do({ kind: 'restoreTalk' });
   else if (place !== undefined && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
-  else if (place !== undefined) receive(draft, place);
-  endIfNobody(draft, reason, status);
+  else if (place !== undefined) playInitialTreatment(draft, place);
+  endIfNoTargets(draft, reason, status);
 }
 
 type RingingEvent = Extract<CallEvent, { readonly kind: 'legRinging' | 'legAnswered' | 'legFailed' }>;
@@ -90,7 +96,7 @@ export function applyToRinging(draft: CallDraft, event: RingingEvent): void {
   const leg = draft.state.ringing[event.legId];
   if (leg === undefined) {
     draft.ignore(event, 'nothing rings there');
-    // It has answered although it was told to stop: both crossed.
+    // The answer crossed with our CANCEL.
     if (event.kind === 'legAnswered') draft.do({ kind: 'endLeg', legId: event.legId });
   } else if (event.kind === 'legRinging') hasRung(draft, leg, event.early);
   else if (event.kind === 'legAnswered') answered(draft, leg, event.sdp);
@@ -102,10 +108,11 @@ function hasRung(draft: CallDraft, leg: RingingLeg, early: EarlyMedia | undefine
   draft.change({
     ringing: { ...ringing, [leg.legId]: { ...leg, hasRung: leg.hasRung || early === undefined } },
   });
-  const isHeard = place === undefined && !caller.isAnswered;
+  const isCallerListening = place === undefined && !caller.isAnswered;
   if (transfer?.isReferred === true) notifyTransfer(draft, 180);
-  else if (isHeard && early !== undefined) draft.do({ kind: 'hearEarly', legId: leg.legId, early });
-  else if (isHeard && !leg.hasRung) draft.do({ kind: 'ringBack' });
+  else if (isCallerListening && early !== undefined)
+    draft.do({ kind: 'playEarlyMedia', legId: leg.legId, early });
+  else if (isCallerListening && !leg.hasRung) draft.do({ kind: 'ringBack' });
 }
 
 function answered(draft: CallDraft, { legId, target, offerId }: RingingLeg, sdp: string): void {
@@ -119,9 +126,9 @@ function answered(draft: CallDraft, { legId, target, offerId }: RingingLeg, sdp:
   const leg: Leg = { legId, party, sdp, isAnswered: true, isHolding: false };
   draft.change({ name: 'connecting', joining: { leg, offerId } });
   const isClaimed = offerId !== undefined && target.kind === 'seat';
-  // Claimed first: the queue would take the offer back from a seat that is in a call.
+  // Claim first, because the ACD withdraws offers from a seat that is busy.
   if (isClaimed) draft.do({ kind: 'claimOffer', offerId, seatId: target.seatId });
-  // From now on, and not when it is joined: whoever has picked up is not to be offered another call.
+  // Mark the seat busy now rather than when it is bridged, so that it is not offered another call.
   draft.occupySeat(party);
   if (!isClaimed) join(draft, leg);
 }
@@ -131,28 +138,28 @@ export function failed(draft: CallDraft, leg: RingingLeg, answered: number): voi
   const { callback } = draft.state;
   draft.forget(legId);
   draft.note('notTaken', { ...describeTarget(target), status: String(answered) });
-  const status = isForUs(answered) ? (target.kind === 'seat' ? 480 : 503) : answered;
+  const status = isChallengeOrRedirect(answered) ? (target.kind === 'seat' ? 480 : 503) : answered;
   if (callback !== undefined) draft.change({ callback: { ...callback, status } });
   if (target.kind === 'seat') {
-    // Without a word (408) it is the phone that is away, not its call-taker.
+    // No response (408) means that the phone is unreachable, not that it rejected the call.
     const unrung = leg.hasRung || status === 408 ? {} : ({ isUnrung: true } as const);
     if (offerId !== undefined)
       draft.do({ kind: 'refuseOffer', offerId, seatId: target.seatId, status, ...unrung });
-  } else if ((isOfTrunk(status) || draft.state.place !== undefined) && target.trunkIds.length > 1) {
-    // For an emergency every way is tried: "busy" may be the carrier's lines.
+  } else if ((isTrunkFailure(status) || draft.state.place !== undefined) && target.trunkIds.length > 1) {
+    // Try every trunk for an emergency: "busy" may only mean that the carrier has no free line.
     draft.ring({ ...target, trunkIds: target.trunkIds.slice(1) }, offerId);
     return;
   } else if (draft.state.place !== undefined) draft.do({ kind: 'outsideFailed' });
-  endIfNobody(draft, reasonOf(status), status);
+  endIfNoTargets(draft, reasonOf(status), status);
 }
 
-/** A challenge, or another address to try: the caller could do nothing with it (RFC 3261 16.7). */
-function isForUs(status: number): boolean {
+/** Whether the status is a challenge or a redirect, which must not be passed on to the caller (RFC 3261 16.7). */
+function isChallengeOrRedirect(status: number): boolean {
   return status < 400 || status === 401 || status === 407;
 }
 
-/** The trunk itself has failed, not the person who was called (RFC 3261 21.5; 408 is silence, 403 an account that is barred). */
-function isOfTrunk(status: number): boolean {
+/** Whether the trunk failed rather than the callee (RFC 3261 21.5; 408 means no response, 403 a barred account). */
+function isTrunkFailure(status: number): boolean {
   return status === 403 || status === 408 || (status >= 500 && status < 600);
 }
 
@@ -161,8 +168,8 @@ export function reasonOf(status: number): EndReason {
   return status === 408 || status === 480 || status === 487 ? 'noAnswer' : 'refused';
 }
 
-/** A call that waits for nobody any more goes back to who transferred it, or ends. */
-function endIfNobody(draft: CallDraft, reason: EndReason, status = 480): void {
+/** If the call is neither queued nor ringing anywhere, returns it to the transferor or ends it. */
+function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void {
   const { name, place, ringing, caller, transfer, other } = draft.state;
   if (name !== 'seeking' || place !== undefined || Object.keys(ringing).length > 0) return;
   if (transfer !== undefined) {
@@ -172,15 +179,15 @@ function endIfNobody(draft: CallDraft, reason: EndReason, status = 480): void {
   if (!caller.isAnswered) {
     draft.do({ kind: 'refuseCaller', status });
     draft.end(reason, caller.legId);
-  } else if (!waitAgain(draft)) draft.end(reason);
+  } else if (!requeue(draft)) draft.end(reason);
 }
 
 /**
- * A patient whom somebody has helped already, and sent on to nobody or lost: he waits where he came from, with the clock he had, and
- * does not hear that he is alone.
- * @returns false: he came from no queue
+ * Re-enqueues a patient whose transfer failed or whose agent was lost. The patient returns to the original department
+ * with the original waiting time and hears music on hold.
+ * @returns false if the call did not come from a queue.
  */
-export function waitAgain(draft: CallDraft): boolean {
+export function requeue(draft: CallDraft): boolean {
   const { departmentId, caller, answeredWallMs, openedWallMs, isEmergency } = draft.state;
   if (departmentId === undefined || caller.party.kind !== 'trunk' || answeredWallMs === undefined)
     return false;
@@ -200,12 +207,12 @@ function transferFailed(
   notifyTransfer(draft, status);
   draft.change({ transfer: undefined });
   if (other !== undefined) {
-    // It has stopped when the other had picked up already.
+    // The music has already stopped if the transfer target had answered.
     draft.do({ kind: other.isHolding ? 'startMusic' : 'stopMusic', legId: draft.state.caller.legId });
     draft.do({ kind: 'restoreTalk' });
     draft.change({ name: 'talking' });
   } else if (recallSeatId !== undefined) draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
-  else if (!waitAgain(draft)) draft.end('noAnswer');
+  else if (!requeue(draft)) draft.end('noAnswer');
 }
 
 export function notifyTransfer(draft: CallDraft, status: number): void {
@@ -227,8 +234,8 @@ export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
     draft.note('notTaken', { ...describeParty(joining.leg.party), status: String(event.status) });
     const joinsFailed = draft.state.joinsFailed + 1;
     draft.change({ joinsFailed, joining: undefined });
-    // A relay that fails for everybody would send the call from seat to seat for ever.
-    if (joinsFailed < JOINS_FAILED_MAX) seekAgain(draft, 'mediaFailed', event.status);
+    // Limit the attempts; otherwise a persistent rtpengine failure would pass the call from seat to seat indefinitely.
+    if (joinsFailed < JOIN_FAILURES_MAX) returnToWaiting(draft, 'mediaFailed', event.status);
     else draft.end('mediaFailed');
   }
 }
@@ -237,7 +244,7 @@ function joined(draft: CallDraft, leg: Leg): void {
   const { caller, other, answeredWallMs, isEmergency, place } = draft.state;
   draft.note('answered', describeParty(leg.party));
   notifyTransfer(draft, 200);
-  // Who transferred the call is not needed any more.
+  // The transferor is no longer needed.
   if (other !== undefined) draft.dismiss(other, true);
   draft.change({
     name: 'talking',
@@ -257,14 +264,14 @@ export function describeParty(party: Party): Readonly<Record<string, string>> {
   return party.kind === 'seat' ? { seat: party.seatId } : { trunk: party.trunkId, number: party.number };
 }
 
-/** Nobody else is looked for any more. */
-function talkOn(draft: CallDraft): void {
+/** Stops looking for another seat and continues the existing conversation. */
+function resumeConversation(draft: CallDraft): void {
   draft.stopRinging();
   draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
   draft.change({ name: 'talking', place: undefined, transfer: undefined });
 }
 
-/** The queue takes back the seats that it has offered; the outside line it does not know. */
+/** Cancels the external legs. The ACD withdraws its own seat offers but does not know about these. */
 function stopRingingOutside(draft: CallDraft): void {
   for (const { legId, target } of Object.values(draft.state.ringing)) {
     if (target.kind !== 'trunk') continue;
@@ -278,8 +285,8 @@ type PlaceEvent = Extract<
   { readonly kind: 'overflowed' | 'movedByTrigger' | 'emergencyRaised' | 'emergencyUndone' }
 >;
 
-/** Whoever has answered it goes on. */
-function markTalk(draft: CallDraft, event: PlaceEvent): void {
+/** Sets or clears the emergency flag of a call that is not queued. It stays with the agent who answered it. */
+function markConnectedCall(draft: CallDraft, event: PlaceEvent): void {
   const { name, isEmergency } = draft.state;
   if (event.kind === 'emergencyRaised' && name === 'talking') {
     draft.note('emergencyRaised', { trigger: event.trigger });
@@ -293,7 +300,7 @@ function markTalk(draft: CallDraft, event: PlaceEvent): void {
 export function applyToPlace(draft: CallDraft, event: PlaceEvent): void {
   const { place } = draft.state;
   if (place === undefined) {
-    markTalk(draft, event);
+    markConnectedCall(draft, event);
     return;
   }
   if (event.kind === 'overflowed') {
@@ -312,13 +319,13 @@ export function applyToPlace(draft: CallDraft, event: PlaceEvent): void {
   } else {
     draft.note('emergencyUndone');
     draft.change({ isEmergency: false });
-    if (draft.state.name === 'seeking' && talksOn(draft.state)) {
-      talkOn(draft);
+    if (draft.state.name === 'seeking' && staysConnected(draft.state)) {
+      resumeConversation(draft);
       return;
     }
     draft.change({ place: { ...place, trigger: undefined, urgentSinceWallMs: undefined } });
     stopRingingOutside(draft);
     draft.do({ kind: 'undoEmergency' });
-    if (!draft.state.caller.isAnswered) receive(draft, { ...place, trigger: undefined });
+    if (!draft.state.caller.isAnswered) playInitialTreatment(draft, { ...place, trigger: undefined });
   }
 }

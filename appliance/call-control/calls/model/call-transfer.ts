@@ -1,5 +1,8 @@
-/** Transfers, blind and attended (RFC 5589). Who stays keeps its media; who asked leaves when the target has answered. */
-import { talksOn, type CallDraft } from './call-draft.js';
+/**
+ * Blind and attended transfers (RFC 5589). The transferee keeps its media; the transferor leaves when the target
+ * answers.
+ */
+import { staysConnected, type CallDraft } from './call-draft.js';
 import { describeParty, notifyTransfer, queue } from './call-queueing.js';
 import type { CallEvent } from './call-types.js';
 
@@ -20,7 +23,7 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   const stays = draft.counterpart(byLegId) ?? by;
   const recallSeatId = by.party.kind === 'seat' ? by.party.seatId : undefined;
   const transfer = { byLegId, isReferred: event.isReferred, recallSeatId };
-  // Who stays is the one whose media goes on; the other leaves when the target has answered.
+  // The transferee becomes the caller leg, whose media continues. The transferor leaves when the target answers.
   draft.change({ caller: stays, other: by, transfer, name: 'seeking' });
   draft.note('transferAsked', describeParty(by.party));
   if (event.kind === 'legTaken') {
@@ -36,21 +39,22 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
     draft.do({ kind: 'rejoin', legId: event.leg.legId });
     return;
   }
-  if (!talksOn(draft.state)) draft.do({ kind: 'startMusic', legId: stays.legId });
+  if (!staysConnected(draft.state)) draft.do({ kind: 'startMusic', legId: stays.legId });
   if (event.to.kind !== 'queue') {
     notifyTransfer(draft, 100);
     draft.ring(event.to, undefined);
     return;
   }
   queue(draft, event.to.place);
-  // Who sends a caller to a queue does not wait in it; a call-taker who raises an emergency stays until it is taken.
+  // After a REFER to a queue the transferor leaves at once. An agent who escalates an emergency stays until it is
+  // answered.
   if (!event.isReferred) return;
   notifyTransfer(draft, 200);
   draft.dismiss(by, true);
   draft.change({ other: undefined, transfer: undefined });
 }
 
-/** Whoever was to take him over rings no longer, and whoever has sent him on is free. */
+/** Completes a pending transfer without its target: the target stops ringing and the transferor is released. */
 export function leaveTransfer(draft: CallDraft): void {
   const { other } = draft.state;
   draft.stopRinging();
@@ -59,7 +63,10 @@ export function leaveTransfer(draft: CallDraft): void {
   draft.change({ other: undefined, transfer: undefined });
 }
 
-/** An attended transfer seen from the consultation: one of the two has gone on, the other is dismissed. */
+/**
+ * Ends the consultation call of an attended transfer: one leg has moved to the other call, and the remaining leg is
+ * hung up.
+ */
 function giveLeg(draft: CallDraft, event: Extract<CallEvent, { kind: 'legGiven' }>): void {
   const { caller, other } = draft.state;
   const leaves = draft.findLeg(event.legId);

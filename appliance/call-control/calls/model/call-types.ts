@@ -1,10 +1,15 @@
-/** One telephone call: its parties, what can happen to it, and what it wants done. All is data, as JSON. */
+/**
+ * The types of a call: its parties, the events that it handles and the effects that it requests. All are plain JSON
+ * data.
+ */
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 
 export type Party =
   /**
-   * @property number normalised; empty when withheld
-   * @property withheldNumber what the carrier says of somebody who wants it shown to nobody; for `shownNumber` alone
+   * An external party on a trunk.
+   * @property number The normalised number; empty if withheld.
+   * @property withheldNumber The number that the carrier asserted for a caller who requested privacy. Used only by
+   *   `shownNumber`.
    */
   | {
       readonly kind: 'trunk';
@@ -16,44 +21,50 @@ export type Party =
 
 /** A dialog with one party, and its media. */
 export interface Leg {
-  /** `<call id>-<count>`; also its tag at the media relay. */
+  /** `<call id>-<count>`; also the leg's tag in rtpengine. */
   readonly legId: string;
   readonly party: Party;
-  /** What the party has offered or answered last. */
+  /** The party's most recent SDP offer or answer. */
   readonly sdp: string;
   /** False for a caller whose INVITE has no final response yet. */
   readonly isAnswered: boolean;
   readonly isHolding: boolean;
 }
 
-/** Whom to ring. */
+/** The destination to ring. */
 export type Target =
   | { readonly kind: 'seat'; readonly seatId: string }
-  /** @property trunkIds tried in this order */
+  /** @property trunkIds The trunks to try, in order. */
   | { readonly kind: 'trunk'; readonly trunkIds: readonly string[]; readonly number: string };
 
 export interface RingingLeg {
   readonly legId: string;
   readonly target: Target;
-  /** The offer of the queue that it serves; undefined: somebody dialled. */
+  /** The queue offer that this leg serves; undefined for a directly dialled leg. */
   readonly offerId: string | undefined;
   readonly hasRung: boolean;
 }
 
-/** Where a call waits. */
+/** A call's position in a queue. */
 export interface Place {
   readonly departmentId: string;
   readonly priority: number;
   readonly skills: readonly string[];
-  /** The waiting clock; it never restarts. */
+  /** When the caller started waiting. Never reset. */
   readonly arrivedWallMs: number;
-  /** Undefined: an ordinary call. */
+  /** What made the call an emergency; undefined for an ordinary call. */
   readonly trigger: string | undefined;
-  /** Of an emergency: whom it rings goes by it. An older release does not say it, and begins anew. */
+  /**
+   * When the call became an emergency, which determines the escalation stage. Older releases omit it, and escalation
+   * then restarts.
+   */
   readonly urgentSinceWallMs?: number | undefined;
-  /** Where he waited before keys or words have moved him. */
+  /** The position before a DTMF or keyword trigger moved the call. */
   readonly movedFrom?: Pick<Place, 'departmentId' | 'priority' | 'skills'> | undefined;
-  /** He was to be called back, and has called again before that: he still is, unless somebody answers him now. */
+  /**
+   * The caller requested a callback and called again before it was made. The callback is reinstated unless this call is
+   * answered.
+   */
   readonly isPromised?: true;
 }
 
@@ -61,125 +72,131 @@ export type CallDirection = 'inbound' | 'internal' | 'outbound';
 
 export type CallStateName = 'seeking' | 'connecting' | 'talking' | 'ended';
 
-/** Stable words: records and statistics are made of them. */
+/** Why a call ended. These values are stable because CDRs and statistics use them. */
 export type EndReason =
-  /** After a talk, whoever hung up. */
+  /** Either party hung up after being connected. */
   | 'completed'
-  /** The caller hung up before anybody answered. */
+  /** The caller hung up before the call was answered. */
   | 'abandoned'
   | 'refused'
   | 'busy'
   | 'noAnswer'
-  /** It waited longer than the department allows. */
+  /** The call exceeded the department's maximum waiting time. */
   | 'maxWait'
-  /** The department was closed, and no other stands in for it. */
+  /** The department was closed and no other department covers for it. */
   | 'closed'
-  /** He is called back, and keeps his place. */
+  /** The caller requested a callback and keeps the queue position. */
   | 'callback'
-  /** The other party went on to another call. */
+  /** The other party moved to another call. */
   | 'transferred'
   | 'mediaFailed'
   | 'closedByOperator'
-  /** A fault of the program; the log has it. */
+  /** A software fault; see the log. */
   | 'internalError';
 
-/** A place of somebody who is not on the line. */
-export interface KeptPlace {
+/** A callback request: the queue position of a caller who is no longer on the line. */
+export interface CallbackRequest {
   readonly entryId: string;
   readonly place: Place;
-  /** As the trunk knows it. */
+  /** The caller's number in the trunk's format. */
   readonly number: string;
   readonly trunkId: string;
-  /** lost: his line was cut. */
+  /** `lost` means that the call was dropped. */
   readonly reason: 'asked' | 'lost';
-  /** The call in which he had the place first. */
+  /** The call that originally held the queue position. */
   readonly ofCallId: string;
-  /** With this one. */
+  /** Number of attempts, including this one. */
   readonly attempts: number;
-  /** What the trunk last said when he was not reached. */
+  /** The SIP status of the last failed attempt. */
   readonly status?: number;
 }
 
 export interface CallState {
   readonly callId: string;
-  /** Call-ID of the INVITE with which it began. */
+  /** Call-ID of the initial INVITE. */
   readonly sipCallId: string;
-  /** The node whose service address it came to: with the address the call moves. */
+  /** The home node of the service address on which the call arrived. The call moves with that address. */
   readonly home: string;
   readonly name: CallStateName;
   readonly direction: CallDirection;
   /** User part of the Request-URI of the first INVITE. */
   readonly dialled: string;
   readonly mediaCallId: string;
-  /** Who began it; after a transfer by that party, who stayed. */
+  /** The originating party or, after that party has transferred the call, the transferee. */
   readonly caller: Leg;
-  /** Who is talked to; while a transfer is tried, who has asked for it and is still there. */
+  /** The connected party or, during a transfer, the transferor while still on the line. */
   readonly other: Leg | undefined;
-  /** By leg id. */
+  /** Ringing legs, keyed by leg ID. */
   readonly ringing: Readonly<Record<string, RingingLeg>>;
-  /** Undefined: in no queue. */
+  /** Undefined if the call is not queued. */
   readonly place: Place | undefined;
-  /** Of `connecting`. */
+  /** The leg being bridged; set in the `connecting` state. */
   readonly joining: Joining | undefined;
-  /** Leg whose REFER is not decided yet, and the seat that is rung again when its target fails. */
+  /** The pending transfer: the leg that requested it and the seat to recall if the target fails. */
   readonly transfer: Transfer | undefined;
   readonly legsMade: number;
-  /** In a row: legs that answered and that the relay could not join. */
+  /** Number of consecutive answered legs that rtpengine could not bridge. */
   readonly joinsFailed: number;
   readonly openedWallMs: number;
-  /** When somebody first answered it; undefined: nobody yet. */
+  /** When the call was first connected; undefined if it has not been yet. */
   readonly answeredWallMs: number | undefined;
-  /** It was an emergency when somebody answered it. */
+  /** Whether the call was an emergency when it was answered. */
   readonly isEmergency: boolean;
-  /** One party has heard music while the other was there, who must not be heard then: the relay's copies may remember that. */
+  /**
+   * Whether one party's media was ever blocked while the other heard music on hold. An rtpengine replica may still have
+   * that block.
+   */
   readonly wasSilenced: boolean;
-  /** The call at the relay in which somebody who encrypts may hear nothing: while that is this one, fresh keys are due, at any node. */
-  readonly miscountedId?: string;
-  /** In the log of triggers: what made it an emergency, or moved it, last. Whoever goes on with the call can undo that. */
+  /**
+   * The rtpengine session whose SRTP counters may be out of sync. While it equals `mediaCallId`, an SRTP rekey is due
+   * on any node that holds the call.
+   */
+  readonly rekeyDueMediaCallId?: string;
+  /** The trigger log entry that last escalated or moved the call. Stored so that it can be undone after a takeover. */
   readonly triggerId?: string;
-  /** We call somebody back: the place that he has had. */
-  readonly callback?: KeptPlace;
-  /** A call of a queue has to be written up by the seat that took it. */
+  /** Set on a callback call: the request that it serves. */
+  readonly callback?: CallbackRequest;
+  /** Set for a queue call, which requires wrap-up by the seat that answered it. */
   readonly departmentId: string | undefined;
   readonly endReason: EndReason | undefined;
 }
 
-/** Somebody who has answered and is not heard yet. */
+/** A leg that has answered but is not bridged yet. */
 export interface Joining {
   readonly leg: Leg;
-  /** Undefined: nobody has to be asked whose call it is. */
+  /** The offer to claim from the ACD; undefined if no claim is needed. */
   readonly offerId: string | undefined;
 }
 
 export interface Transfer {
   readonly byLegId: string;
-  /** It waits for a NOTIFY (RFC 3515). */
+  /** Whether the transferor sent a REFER and expects NOTIFYs (RFC 3515). */
   readonly isReferred: boolean;
-  /** Rung again when the target does not answer and the transferring party has hung up already. */
+  /** The seat to recall if the target does not answer and the transferor has already hung up. */
   readonly recallSeatId: string | undefined;
 }
 
-/** Somebody who was consulted, and what he was called as. */
+/** The consulted party of an attended transfer, with the context of the consultation call. */
 export interface ConsultedLeg {
   readonly leg: Leg;
-  /** He has taken an emergency. An older release does not say it. */
+  /** Whether the consultation was an emergency call. Older releases omit this. */
   readonly isEmergency?: boolean;
-  /** Undefined: he was called by his own number. */
+  /** Undefined if the party was dialled directly. */
   readonly departmentId?: string | undefined;
 }
 
 export type CallEvent =
-  /** `rule`: of the routing document, where one has sent it there. */
+  /** `rule` is the ID of the routing rule that chose the queue, if any. */
   | { readonly kind: 'queued'; readonly place: Place; readonly rule?: string }
   | { readonly kind: 'dialled'; readonly target: Target }
-  /** His INVITE, which the process before had, has come to this one. */
+  /** The caller's INVITE, first received by the previous process, has been redelivered to this one. */
   | { readonly kind: 'callerBack'; readonly isAnswered: boolean }
-  /** Our 200 is out. */
+  /** Our 200 OK has been sent. */
   | { readonly kind: 'callerAnswered' }
   | { readonly kind: 'callerAnswerFailed'; readonly status: number }
-  /** The queue wants a seat to ring. */
+  /** The ACD offers the call to a seat. */
   | { readonly kind: 'seatOffered'; readonly offerId: string; readonly seatId: string }
-  /** @property isTaken another seat has the call */
+  /** @property isTaken Whether another seat answered the call. */
   | {
       readonly kind: 'offerWithdrawn';
       readonly offerId: string;
@@ -188,17 +205,26 @@ export type CallEvent =
     }
   | { readonly kind: 'legRinging'; readonly legId: string; readonly early?: EarlyMedia }
   | { readonly kind: 'legAnswered'; readonly legId: string; readonly sdp: string }
-  /** @property status SIP status code; 408 for silence */
+  /** @property status SIP status code; 408 if there was no response. */
   | { readonly kind: 'legFailed'; readonly legId: string; readonly status: number }
-  /** The queue says who has the call; or that the offer was over. */
+  /** The ACD's reply to a claim: the seat gets the call, or the offer is no longer valid. */
   | { readonly kind: 'offerGranted'; readonly offerId: string; readonly seatId: string }
   | { readonly kind: 'offerOver'; readonly offerId: string; readonly seatId: string }
-  /** Both parties hear each other. @property sdp what the leg has answered, when it comes from another call */
+  /**
+   * The legs are bridged.
+   * @property sdp The leg's new answer, if it came from another call.
+   */
   | { readonly kind: 'joined'; readonly legId: string; readonly sdp?: string }
   | { readonly kind: 'joinFailed'; readonly legId: string; readonly status: number }
-  /** BYE, CANCEL, session timer, a dead connection. @property isLost nobody has hung up */
+  /**
+   * The leg ended by BYE, CANCEL, session timer or connection failure.
+   * @property isLost Whether it was dropped rather than hung up.
+   */
   | { readonly kind: 'legEnded'; readonly legId: string; readonly isLost?: boolean }
-  /** A re-INVITE or UPDATE that we have answered. @property isHold nobody is to be heard by the party */
+  /**
+   * A re-INVITE or UPDATE that we have answered.
+   * @property isHold Whether the party has put the call on hold.
+   */
   | {
       readonly kind: 'legRenegotiated';
       readonly legId: string;
@@ -211,70 +237,74 @@ export type CallEvent =
       readonly isReferred: boolean;
       readonly to: Target | { readonly kind: 'queue'; readonly place: Place };
     }
-  /** An attended transfer: the third party's leg comes over from the call in which it was asked. */
+  /** Attended transfer: the consulted leg joins from the consultation call. */
   | ({ readonly kind: 'legTaken'; readonly byLegId: string; readonly isReferred: boolean } & ConsultedLeg)
-  /** The other half of it: the leg lives on in another call, and this one is over. */
+  /** Attended transfer, in the consultation call: the leg has moved to another call and this call ends. */
   | { readonly kind: 'legGiven'; readonly legId: string }
-  /** The queue moved it. */
+  /** The ACD moved the call to its overflow department. */
   | { readonly kind: 'overflowed'; readonly departmentId: string }
   | { readonly kind: 'movedByTrigger'; readonly place: Place }
   | { readonly kind: 'emergencyRaised'; readonly trigger: string }
   | { readonly kind: 'triggerNoted'; readonly triggerId: string }
   | { readonly kind: 'emergencyUndone' }
-  /** Seats go on ringing, the outside line rings as well. */
+  /** Rings the external fallback number while seats keep ringing. */
   | { readonly kind: 'outsideAsked'; readonly target: Target }
   | { readonly kind: 'waitedTooLong' }
   | { readonly kind: 'departmentClosed' }
-  /** He would rather be called back than wait. */
+  /** The caller requested a callback instead of waiting. */
   | { readonly kind: 'callbackAsked' }
-  /** The relay has it under another id, with a party that was offered anew. */
+  /** The call has a new rtpengine session, and this leg has answered a re-INVITE for it. */
   | {
       readonly kind: 'mediaRenewed';
       readonly mediaCallId: string;
       readonly legId: string;
       readonly sdp: string;
     }
-  /** The relay may count packets otherwise than who encrypts them. */
+  /** rtpengine's SRTP packet counters may be out of sync with an endpoint's. */
   | { readonly kind: 'countLost' }
-  /** The media relay does not know the call any more. */
+  /** rtpengine no longer has the call. */
   | { readonly kind: 'mediaLost' }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };
 
 export type CallEffect =
-  /** 180 to the caller. */
+  /** Sends 180 Ringing to the caller. */
   | { readonly kind: 'ringBack' }
-  /** The caller, who is not answered yet, hears what the other side says before it answers. */
-  | { readonly kind: 'hearEarly'; readonly legId: string; readonly early: EarlyMedia }
+  /** Passes the callee's early media to a caller who has not been answered yet. */
+  | { readonly kind: 'playEarlyMedia'; readonly legId: string; readonly early: EarlyMedia }
   /**
-   * Nobody talks to him yet. With a free seat he hears ringing, as at any telephone, and is answered, greeted and hears
-   * music when nobody picks up soon; without one at once. Comes back as `answerCaller` does.
+   * Starts the initial queue treatment. If a seat is free, the caller hears ringback and is answered with the greeting
+   * and music on hold only if no agent picks up soon. Otherwise that happens immediately. Results in the same events as
+   * `answerCaller`.
    */
   | { readonly kind: 'greetCaller' }
-  /** The relay takes the caller's media, then 200. Comes back as `callerAnswered` or `callerAnswerFailed`. */
+  /**
+   * Sets up the caller's media in rtpengine, then sends 200 OK. Results in `callerAnswered` or `callerAnswerFailed`.
+   */
   | { readonly kind: 'answerCaller' }
   | { readonly kind: 'refuseCaller'; readonly status: number }
-  /** The caller hears why, then his leg ends. */
+  /** Plays a closing announcement with the reason, then hangs up the leg. */
   | { readonly kind: 'farewell'; readonly legId: string; readonly reason: 'maxWait' | 'closed' | 'callback' }
   | { readonly kind: 'ring'; readonly legId: string; readonly target: Target }
-  /** Joins the caller with a leg that has answered, and answers the caller if that is still to be done. */
+  /** Bridges the caller with an answered leg, answering the caller if necessary. */
   | { readonly kind: 'join'; readonly legId: string; readonly sdp: string }
-  /** The same for a leg that comes from another call: it is asked by a re-INVITE first. */
+  /** Like `join`, for a leg from another call, which is sent a re-INVITE first. */
   | { readonly kind: 'rejoin'; readonly legId: string }
-  /** CANCEL, BYE or a refusal, whichever fits. */
-  /** @property isTaken somebody else has answered: no call was missed there */
+  /** Ends a leg with CANCEL, BYE or a rejection, as appropriate. */
+  /** @property isTaken Whether the call was answered elsewhere, so that the phone shows no missed call. */
   | { readonly kind: 'endLeg'; readonly legId: string; readonly isTaken?: true }
-  /** @property legId who hears it */
+  /** @property legId The leg that hears the music. */
   | { readonly kind: 'startMusic'; readonly legId: string }
   | { readonly kind: 'stopMusic'; readonly legId: string }
   | { readonly kind: 'enqueue'; readonly place: Place }
   | { readonly kind: 'leaveQueue'; readonly why: 'abandoned' | 'elsewhere' }
-  /** The caller goes, his place stays. */
-  | { readonly kind: 'keepPlace'; readonly place: Place }
-  /** A seat has answered: who has the call? Answered by `offerGranted` or `offerOver`. */
+  /** Keeps the caller's queue position as a callback request. */
+  | { readonly kind: 'requestCallback'; readonly place: Place }
+  /** Claims an offer for a seat that has answered. Results in `offerGranted` or `offerOver`. */
   | { readonly kind: 'claimOffer'; readonly offerId: string; readonly seatId: string }
   /**
-   * @property status why the seat does not ring; 0: the call is over for it
-   * @property isUnrung its phone has refused it by itself
+   * Returns an offer to the ACD.
+   * @property status The SIP status with which the seat failed; 0 if the call no longer needs the seat.
+   * @property isUnrung Whether the phone rejected the call without ringing.
    */
   | {
       readonly kind: 'refuseOffer';
@@ -283,7 +313,7 @@ export type CallEffect =
       readonly status: number;
       readonly isUnrung?: true;
     }
-  /** The outside line has not taken the emergency: it is to be rung again. */
+  /** The external fallback number did not answer the emergency and must be tried again. */
   | { readonly kind: 'outsideFailed' }
   | { readonly kind: 'moveInQueue'; readonly place: Place }
   | { readonly kind: 'raiseEmergency'; readonly trigger: string }
@@ -292,18 +322,18 @@ export type CallEffect =
   | { readonly kind: 'seatFree'; readonly seatId: string; readonly needsWrapUp: boolean }
   /** NOTIFY with a sipfrag (RFC 3515 2.4.5). */
   | { readonly kind: 'notifyTransfer'; readonly legId: string; readonly status: number }
-  /** Whoever is in the call may be heard again. */
+  /** Removes any media block from the legs of the call. */
   | { readonly kind: 'unblockMedia' }
-  /** Nobody took what was offered: the two who talked before hear each other again. */
+  /** Reconnects the two original parties after a transfer or escalation was not answered. */
   | { readonly kind: 'restoreTalk' }
-  /** The relay is told all of it again: who talks to whom. */
+  /** Recreates the call's media session in rtpengine. */
   | { readonly kind: 'rebuildMedia' }
   | { readonly kind: 'note'; readonly step: CallStep }
-  /** The last of all effects: media, record and live state end. */
+  /** Always the last effect: closes the media session, the CDR and the live-state record. */
   | { readonly kind: 'close'; readonly reason: EndReason }
   | { readonly kind: 'ignored'; readonly event: CallEvent['kind']; readonly why: string };
 
-/** A line of the call's record. */
+/** One event in the call's CDR. */
 export interface CallStep {
   readonly kind:
     | 'adopted'

@@ -1,38 +1,42 @@
 /**
- * Times that the partner has noted by its own clock, as ours would have had them. Waits, deadlines and registrations are such times:
- * with an hour between the two clocks, everybody who waits at a node that dies would have waited too long at the other one. Pure.
+ * Converts timestamps from the partner's clock to ours: waiting times, deadlines and registrations. Otherwise, with the
+ * clocks an hour apart, every caller queued on a failed node would exceed the maximum wait on the other. Pure.
  */
-import type { FactKind, LiveFactsPort } from '../../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordKind, LiveRecordsPort } from '../../../../cluster/live-state/live-records-port.js';
 
-type Facts = Pick<LiveFactsPort, 'all'>;
+type Facts = Pick<LiveRecordsPort, 'all'>;
 
-/** Times are the fields that say so, and until when the seats in `passedOver` are. */
+/** Shifts every field whose name ends in `WallMs`, and the deadlines in `skippedUntil`. */
 function shift(value: unknown, byMs: number, isTime = false): unknown {
   if (typeof value === 'number') return isTime ? value + byMs : value;
   if (Array.isArray(value)) return value.map((one) => shift(one, byMs));
   if (typeof value !== 'object' || value === null) return value;
-  const isTimeOf = (name: string): boolean => isTime || name.endsWith('WallMs') || name === 'passedOver';
+  const isTimeOf = (name: string): boolean => isTime || name.endsWith('WallMs') || name === 'skippedUntil';
   return Object.fromEntries(
     Object.entries(value).map(([name, field]) => [name, shift(field, byMs, isTimeOf(name))]),
   );
 }
 
-/** What was noted before the clock was set by so much. */
-export function moveTimes<T>(noted: T, byMs: number): T {
+/** Shifts the timestamps in a value after a clock step of `byMs`. */
+export function shiftTimestamps<T>(noted: T, byMs: number): T {
   return shift(noted, byMs) as T;
 }
 
-/** @param told JSON of the partner's. @param aheadMs by how much its clock is ahead of ours */
-export function inOurTime<T>(told: T, aheadMs: number): T {
-  return aheadMs === 0 ? told : moveTimes(told, -aheadMs);
+/**
+ * Converts a value from the partner to local time.
+ * @param value JSON from the partner.
+ * @param aheadMs How far the partner's clock is ahead of ours.
+ */
+export function toLocalClock<T>(value: T, aheadMs: number): T {
+  return aheadMs === 0 ? value : shiftTimestamps(value, -aheadMs);
 }
 
-/** What the partner has written down, read in our time. */
-export function factsInOurTime(facts: Facts, aheadMs: () => number): Facts {
+/** Wraps the partner's live state so that its timestamps are read in local time. */
+export function withLocalClock(facts: Facts, aheadMs: () => number): Facts {
   return {
-    all: async (kind: FactKind) => {
+    all: async (kind: LiveRecordKind) => {
       const all = await facts.all(kind);
-      return new Map([...all].map(([id, fact]) => [id, inOurTime(fact, aheadMs())]));
+      return new Map([...all].map(([id, fact]) => [id, toLocalClock(fact, aheadMs())]));
     },
   };
 }

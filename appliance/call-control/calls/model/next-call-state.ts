@@ -1,24 +1,25 @@
 /**
- * One telephone call from its first INVITE to its end. Pure; the runner does what the effects say and tells what came
- * of it. Media: the caller's side stays as it is whoever the other party is (media-port.ts).
+ * The state machine of one call, from its first INVITE to its end. Pure: the call session executes the effects and
+ * reports their results as events. The caller's media stays the same when the other party changes (media-port.ts).
  *
  *     open ──► seeking ──a leg answers──► connecting ──joined──► talking ──BYE──► ended
  *                 ▲  │                        │                   │
- *                 │  │ nobody left, caller    │ joinFailed        │ transferAsked
- *                 │  ▼ gone, too long         ▼                   ▼
+ *                 │  │ no target left, caller │ joinFailed        │ transferAsked
+ *                 │  ▼ gone, or timeout       ▼                   ▼
  *                 │ ended ◄──────────── (seeking) ◄───────────────┘
- *                 └── target of a transfer failed, who asked for it has gone: that seat is rung again, once
+ *                 └── transfer target failed and the transferor has left: that seat is recalled once
  *
- * - seeking: nobody talks to the caller yet. He has a place in a queue, or legs that ring for him, or both; he hears
- *   ringing, or music once his INVITE is answered. After `transferAsked` the party that asked is still there (`other`).
- * - connecting: a leg has answered; the queue is asked whose call it is, then the relay joins both.
- * - talking: two parties, each of which may be holding.
- * - ended: the record is closed; whatever still comes is answered by ending its leg.
+ * - seeking: the caller is not connected yet, and has a queue position, ringing legs or both. The caller hears
+ *   ringback, or music on hold once the INVITE is answered. After `transferAsked` the transferor is still present as
+ *   `other`.
+ * - connecting: a leg has answered. The ACD confirms that the seat gets the call, then rtpengine bridges the legs.
+ * - talking: two parties are connected; either may put the call on hold.
+ * - ended: the CDR is closed. A leg that answers afterwards is hung up.
  *
- * Promises: every leg that was rung or answered is ended or lives in another call; `close` comes once and last; a call
- * that had a place keeps its waiting clock wherever it goes; every event in every state gives a state.
+ * Invariants: every leg that rang or answered is ended or moves to another call; `close` is emitted once and last; a
+ * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
-import { CallDraft, callerLegId, talksOn } from './call-draft.js';
+import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
   applyToJoin,
   applyToOffer,
@@ -29,8 +30,8 @@ import {
   failed,
   queue,
   reasonOf,
-  seekAgain,
-  waitAgain,
+  returnToWaiting,
+  requeue,
 } from './call-queueing.js';
 import { resume } from './resume-call.js';
 import { applyTransfer, leaveTransfer } from './call-transfer.js';
@@ -78,7 +79,10 @@ export function openCall(
   };
 }
 
-/** @returns what is to be done, in the order to do it */
+/**
+ * Applies an event to a call.
+ * @returns The new state and the effects, in execution order.
+ */
 export function nextCallState(state: CallState, event: CallEvent, nowWallMs: number): CallTransition {
   const draft = new CallDraft(state, nowWallMs);
   if (state.name === 'ended') afterEnd(draft, event);
@@ -86,14 +90,14 @@ export function nextCallState(state: CallState, event: CallEvent, nowWallMs: num
   return draft.toTransition();
 }
 
-function isToldWhy({ endReason }: CallState): boolean {
+function hasClosingAnnouncement({ endReason }: CallState): boolean {
   return endReason === 'closed' || endReason === 'maxWait';
 }
 
-/** Whoever answers a call that is over is told so. */
+/** Handles events after the call has ended; a leg that answers late is hung up. */
 function afterEnd(draft: CallDraft, event: CallEvent): void {
   if (event.kind === 'legAnswered') draft.do({ kind: 'endLeg', legId: event.legId });
-  else if (event.kind === 'callerAnswered' && isToldWhy(draft.state))
+  else if (event.kind === 'callerAnswered' && hasClosingAnnouncement(draft.state))
     draft.ignore(event, 'he hears why, and is let go after it');
   else if (event.kind === 'callerAnswered') draft.do({ kind: 'endLeg', legId: draft.state.caller.legId });
   else draft.ignore(event, 'the call is over');
@@ -106,7 +110,8 @@ type Handlers = {
 const HANDLERS: Handlers = {
   queued: (draft, event) => {
     if (draft.state.name === 'seeking') {
-      // A call-taker who asks a department, or for help: nobody is to be sent to her meanwhile.
+      // If the caller is an agent calling a department or the emergency number, the seat must not be offered calls
+      // meanwhile.
       draft.occupySeat(draft.state.caller.party);
       leaveTransfer(draft);
       queue(draft, event.place, event.rule);
@@ -154,20 +159,20 @@ const HANDLERS: Handlers = {
   emergencyUndone: applyToPlace,
   waitedTooLong: (draft, event) => {
     const { name, isEmergency, place } = draft.state;
-    // It crossed with an answer.
+    // The timeout crossed with an answer.
     if (name !== 'seeking') draft.ignore(event, 'somebody has answered');
     else if (isEmergency && place !== undefined) {
-      // Sent on by an emergency seat, to a department that has not taken him.
+      // An emergency seat transferred the call to a department that did not answer it.
       draft.do({ kind: 'enqueue', place });
       applyToPlace(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
-    } else turnAway(draft, 'maxWait');
+    } else endWithAnnouncement(draft, 'maxWait');
   },
   departmentClosed: (draft) => {
     const { isEmergency, place } = draft.state;
-    // Sent on by an emergency seat, to a department whose people have left.
+    // An emergency seat transferred the call to a department that has since closed.
     if (isEmergency && place !== undefined)
       applyToPlace(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
-    else turnAway(draft, 'closed');
+    else endWithAnnouncement(draft, 'closed');
   },
   callbackAsked: (draft, event) => {
     const { name, place, caller } = draft.state;
@@ -176,15 +181,15 @@ const HANDLERS: Handlers = {
       return;
     }
     draft.note('callbackAsked');
-    draft.do({ kind: 'keepPlace', place });
-    turnAway(draft, 'callback');
+    draft.do({ kind: 'requestCallback', place });
+    endWithAnnouncement(draft, 'callback');
   },
   mediaRenewed: (draft, { mediaCallId, legId, sdp }) => {
     draft.change({ mediaCallId });
     draft.changeLeg(legId, { sdp });
   },
   countLost: (draft) => {
-    draft.change({ miscountedId: draft.state.mediaCallId });
+    draft.change({ rekeyDueMediaCallId: draft.state.mediaCallId });
   },
   mediaLost: (draft) => {
     draft.note('mediaLost');
@@ -196,7 +201,7 @@ const HANDLERS: Handlers = {
 };
 
 function apply(draft: CallDraft, event: CallEvent): void {
-  // The table has a handler for the kind of each event; TypeScript cannot tie the two together.
+  // The table has a handler for each event kind, but TypeScript cannot correlate the two types.
   (HANDLERS[event.kind] as (draft: CallDraft, event: CallEvent) => void)(draft, event);
 }
 
@@ -207,13 +212,13 @@ function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'o
     return;
   }
   if (event.kind === 'dialled') draft.occupySeat(caller.party);
-  // A call-taker for whom we call somebody back.
+  // In a callback the agent is already on the line and hears music while the patient is dialled.
   if (event.kind === 'dialled' && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
   draft.note('dialled', describeTarget(event.target));
   draft.ring(event.target, undefined);
 }
 
-function turnAway(draft: CallDraft, reason: 'maxWait' | 'closed' | 'callback'): void {
+function endWithAnnouncement(draft: CallDraft, reason: 'maxWait' | 'closed' | 'callback'): void {
   const { legId, isAnswered } = draft.state.caller;
   if (!isAnswered) draft.do({ kind: 'answerCaller' });
   draft.do({ kind: 'farewell', legId, reason });
@@ -225,36 +230,39 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
   const { legId } = event;
   const rings = ringing[legId];
   const leg = draft.findLeg(legId);
-  if (event.isLost === true && name === 'talking' && leg !== undefined) talkBroken(draft, leg);
+  if (event.isLost === true && name === 'talking' && leg !== undefined) onConnectedLegLost(draft, leg);
   else if (legId === caller.legId) {
     draft.end(draft.state.answeredWallMs === undefined ? 'abandoned' : 'completed', legId);
   } else if (rings !== undefined) failed(draft, rings, 480);
   else if (joining?.leg.legId === legId) {
     draft.dismiss(joining.leg, false);
-    seekAgain(draft);
+    returnToWaiting(draft);
   } else if (other?.legId !== legId) draft.ignore(event, 'it is in no call');
   else if (name === 'talking') draft.end('completed', legId);
   else {
-    // The transferring party hung up before the target answered: the call goes on seeking it.
+    // The transferor hung up before the target answered; the transfer continues.
     draft.dismiss(other, false);
     draft.change({ other: undefined });
     const { transfer } = draft.state;
     if (transfer !== undefined) draft.change({ transfer: { ...transfer, isReferred: false } });
-    // He is alone from now on, and may not have been before. With whom he is being joined he is to talk.
+    // The caller is now alone and needs music on hold, unless a leg is already being bridged.
     if (draft.state.place !== undefined && name === 'seeking')
       draft.do({ kind: 'startMusic', legId: caller.legId });
   }
 }
 
-/** Also after transfers, by which a leg comes from another call. */
+/** Whether the leg originated a call. Also works for a leg that was transferred from another call. */
 function hasCalledIn({ legId }: Leg): boolean {
   return legId.endsWith(callerLegId(''));
 }
 
-/** A phone has no power any more, or a line was cut: a patient who is still there waits for somebody else. */
-function talkBroken(draft: CallDraft, lost: Leg): void {
+/**
+ * Handles a connected leg that was dropped, e.g. by a power or line failure. A patient who is still on the line is
+ * re-enqueued.
+ */
+function onConnectedLegLost(draft: CallDraft, lost: Leg): void {
   const other = draft.counterpart(lost.legId);
-  // The patient himself: whoever he talked to, an ambulance perhaps, has nothing to wait for.
+  // The patient's own leg was dropped, so the other party, perhaps an ambulance, has nothing to wait for.
   const isPatient = lost.party.kind === 'trunk' && (lost === draft.state.caller || hasCalledIn(lost));
   if (isPatient && (other === undefined || !hasCalledIn(other))) {
     draft.end('completed', lost.legId);
@@ -263,7 +271,7 @@ function talkBroken(draft: CallDraft, lost: Leg): void {
   const caller = other ?? lost;
   draft.dismiss(lost, false);
   draft.change({ name: 'seeking', caller, other: undefined });
-  if (!waitAgain(draft)) draft.end('completed');
+  if (!requeue(draft)) draft.end('completed');
 }
 
 function renegotiated(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRenegotiated' }>): void {
@@ -275,8 +283,8 @@ function renegotiated(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRe
   }
   draft.changeLeg(legId, { sdp, isHolding: isHold });
   const heldBy = draft.counterpart(legId);
-  const isTalk = draft.state.name === 'talking' || talksOn(draft.state);
-  if (!isTalk || heldBy === undefined || leg.isHolding === isHold) return;
+  const isConnected = draft.state.name === 'talking' || staysConnected(draft.state);
+  if (!isConnected || heldBy === undefined || leg.isHolding === isHold) return;
   draft.note(isHold ? 'held' : 'resumed', describeParty(leg.party));
   draft.do({ kind: isHold ? 'startMusic' : 'stopMusic', legId: heldBy.legId });
 }

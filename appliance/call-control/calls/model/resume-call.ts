@@ -1,19 +1,19 @@
-/** What a call needs to go on in another process than the one it began in. What rang before rings no more. */
-import { talksOn, type CallDraft } from './call-draft.js';
-import { receive } from './call-queueing.js';
+/** Emits the effects that resume a call in a new process. Legs that were ringing in the old process are gone. */
+import { staysConnected, type CallDraft } from './call-draft.js';
+import { playInitialTreatment } from './call-queueing.js';
 import type { CallState } from './call-types.js';
 
 export function resume(draft: CallDraft): void {
   const { name, joining, ringing, other, wasSilenced } = draft.state;
   for (const { legId } of Object.values(ringing)) draft.forget(legId);
-  // After a death each order costs the others time.
+  // Unblock only when needed: after a node failure every rtpengine command delays the other calls.
   if (wasSilenced || joining !== undefined) draft.do({ kind: 'unblockMedia' });
   if (name === 'talking') playToHeld(draft);
-  // While others talk on, or in another call, he has had media of his own.
+  // This leg has had separate media, either while the other parties stayed connected or in another call.
   else if (joining !== undefined && other !== undefined)
     draft.do({ kind: 'rejoin', legId: joining.leg.legId });
   else if (joining !== undefined) draft.do({ kind: 'join', legId: joining.leg.legId, sdp: joining.leg.sdp });
-  else if (name === 'seeking') seek(draft, ringing);
+  else if (name === 'seeking') resumeWaiting(draft, ringing);
 }
 
 function playToHeld(draft: CallDraft): void {
@@ -24,8 +24,8 @@ function playToHeld(draft: CallDraft): void {
   }
 }
 
-/** The queue offers its seats again; who was dialled is rung again here. */
-function seek(draft: CallDraft, ringing: CallState['ringing']): void {
+/** Resumes a waiting call. The ACD offers seats again; directly dialled targets are rung again here. */
+function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
   const { place, caller } = draft.state;
   const dialled = Object.values(ringing).filter(({ offerId }) => offerId === undefined);
   if (place === undefined && dialled.length === 0) {
@@ -34,9 +34,9 @@ function seek(draft: CallDraft, ringing: CallState['ringing']): void {
     return;
   }
   if (place !== undefined) draft.do({ kind: 'enqueue', place });
-  if (talksOn(draft.state)) playToHeld(draft);
+  if (staysConnected(draft.state)) playToHeld(draft);
   else if (caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
-  else if (place !== undefined) receive(draft, place);
+  else if (place !== undefined) playInitialTreatment(draft, place);
   else draft.do({ kind: 'ringBack' });
   for (const { target } of dialled) draft.ring(target, undefined);
 }

@@ -1,12 +1,15 @@
-/** Who sees the number of somebody outside. Pure (ADR 38). */
+/** Decides whether an external caller's number is displayed. Pure (ADR 38). */
 import type { CallState, Party } from './call-types.js';
 
-/** Also of somebody who is called back. */
+/** Whether the call is an emergency, including the callback of one. */
 export function isUrgent({ isEmergency, place, callback }: CallState): boolean {
   return isEmergency || (place ?? callback?.place)?.trigger !== undefined;
 }
 
-/** @returns empty when it is withheld: an emergency has it all the same, so that help finds the caller */
+/**
+ * Returns the number to display, or an empty string if it is withheld. An emergency always shows it so that help can
+ * find the caller.
+ */
 export function shownNumber(party: Extract<Party, { kind: 'trunk' }>, call: CallState): string {
   return isUrgent(call) ? (party.withheldNumber ?? party.number) : party.number;
 }

@@ -1,36 +1,48 @@
 /**
- * Which calls of the relay are there for nobody, and which of ours the partner does not hold. Pure. Whoever has a call says
- * whether it lives: a replica may be behind, and an empty one says nothing (docs/media-relay.md, traps A and B).
+ * Decides which rtpengine sessions are orphaned and which local ones the partner has no replica of. Pure. Only a call's
+ * owner decides whether it is alive: a replica may lag, and an empty one proves nothing (docs/media-relay.md, traps A
+ * and B).
  *
- * What is wrong at one look may be on its way: only what is wrong at two in a row is put right.
+ * A mismatch may be transient, so it is repaired only if it appears in two consecutive checks.
  */
 import type { RelaySessions } from '../../media/model/relay-sessions.js';
 
-/** What was wrong at the last look. */
-export interface MediaDoubts {
-  /** Own calls of the relay that no call of ours has. */
+/** The mismatches found by the previous check. */
+export interface MediaMismatches {
+  /** Sessions that the local rtpengine owns but that belong to no local call. */
   readonly unknown: ReadonlySet<string>;
-  /** Calls of ours of which the partner has no copy. */
+  /** Local calls of which the partner has no replica. */
   readonly uncopied: ReadonlySet<string>;
-  /** Copies of calls that the partner does not have any more. */
+  /** Replicas of calls that the partner no longer has. */
   readonly outlived: ReadonlySet<string>;
 }
 
-export const NO_DOUBTS: MediaDoubts = { unknown: new Set(), uncopied: new Set(), outlived: new Set() };
+export const NO_MISMATCHES: MediaMismatches = {
+  unknown: new Set(),
+  uncopied: new Set(),
+  outlived: new Set(),
+};
 
 export interface Repairs {
-  readonly doubts: MediaDoubts;
-  /** To be put right now. */
+  readonly doubts: MediaMismatches;
+  /** The media call IDs to repair now. */
   readonly due: readonly string[];
 }
 
-function repair(doubts: MediaDoubts, kind: keyof MediaDoubts, wrong: readonly string[]): Repairs {
+function repair(doubts: MediaMismatches, kind: keyof MediaMismatches, wrong: readonly string[]): Repairs {
   const due = wrong.filter((id) => doubts[kind].has(id));
   return { doubts: { ...doubts, [kind]: new Set(wrong) }, due };
 }
 
-/** @param open what this node's calls have at the relay @returns calls that nobody will ever end */
-export function findUnknown(doubts: MediaDoubts, { own }: RelaySessions, open: ReadonlySet<string>): Repairs {
+/**
+ * Finds orphaned sessions, which nothing else would delete.
+ * @param open The media call IDs of this node's calls.
+ */
+export function findUnknown(
+  doubts: MediaMismatches,
+  { own }: RelaySessions,
+  open: ReadonlySet<string>,
+): Repairs {
   return repair(
     doubts,
     'unknown',
@@ -38,9 +50,12 @@ export function findUnknown(doubts: MediaDoubts, { own }: RelaySessions, open: R
   );
 }
 
-/** @param copies what the partner's relay holds of ours @returns calls that its relay has to be told of again */
-export function findUncopied(
-  doubts: MediaDoubts,
+/**
+ * Finds calls that must be published to the partner's rtpengine again.
+ * @param copies The local calls that the partner's rtpengine has replicas of.
+ */
+export function findUnreplicated(
+  doubts: MediaMismatches,
   copies: readonly string[],
   open: ReadonlySet<string>,
 ): Repairs {
@@ -52,9 +67,12 @@ export function findUncopied(
   );
 }
 
-/** @param over copies that the partner says are of no call of its own @returns copies that only take up ports */
-export function findOutlived(
-  doubts: MediaDoubts,
+/**
+ * Finds stale replicas, which only occupy ports.
+ * @param over Replicas that the partner reports as belonging to none of its calls.
+ */
+export function findStaleReplicas(
+  doubts: MediaMismatches,
   over: readonly string[],
   { copies }: RelaySessions,
 ): Repairs {

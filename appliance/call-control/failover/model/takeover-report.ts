@@ -1,25 +1,25 @@
-/** What became of the calls of an address that came to this node, in numbers: for the panel and the audit. Pure. */
+/** Statistics of one takeover of an address by this node, for the panel and the audit log. Pure. */
 import type { AuditEntry } from '../../../../cluster/store/identity/identity-port.js';
 
-export interface TakeoverNote {
-  /** Whose address it is. */
+export interface TakeoverReport {
+  /** Home node ID of the address. */
   readonly home: string;
-  /** Who had it before. */
+  /** The previous holder. */
   readonly from: string;
   readonly to: string;
   readonly generation: number;
   readonly atWallMs: number;
-  /** False: nobody had ordered it, its holder was dead or stood still. */
+  /** False if the holder crashed or stalled rather than being moved by command. */
   readonly isPlanned: boolean;
-  /** Calls that go on. */
+  /** Number of calls that resumed. */
   readonly kept: number;
   readonly lost: number;
-  /** From the moment when call control heard of it until the calls went on. */
+  /** Time from when call control learned of the takeover until the calls resumed. */
   readonly tookMs: number;
 }
 
-/** The same entry each time: it may be written twice. */
-export function auditTakeover(note: TakeoverNote): AuditEntry {
+/** Builds the audit entry. Deterministic, because it may be written twice. */
+export function auditTakeover(note: TakeoverReport): AuditEntry {
   const { home, from, to, generation, isPlanned, kept, lost, tookMs } = note;
   const wallMs = Math.floor(note.atWallMs);
   return {

@@ -1,41 +1,45 @@
 /**
- * How many calls one party may have at a time: whoever has stolen the password of a phone, or has a machine that dials without
- * end, must not take every line of the house from its patients. Pure.
+ * Limits the concurrent calls of one party, so that a stolen phone password or a runaway dialler cannot take all of the
+ * hospital's lines from its patients. Pure.
  */
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
 import type { CallState, Party } from '../../calls/model/call-types.js';
-import { isForHelp, type RoutePlan, type RouteQuestion } from '../../routing/model/plan-route.js';
+import { isPublicEmergencyNumber, type RoutePlan, type RouteQuery } from '../../routing/model/plan-route.js';
 
-/** Who puts one through to another needs two. */
+/** Concurrent external calls per seat. An attended transfer needs two. */
 const OUTSIDE_CALLS_MAX = 4;
 
 /**
- * A company, or a ward with one telephone, shows one number for many people, and a gateway that is set up wrongly for all: at
- * each node it may have a quarter of all lines, and never less than these.
+ * A company, a ward or a misconfigured gateway presents one number for many callers. On each node one number may use a
+ * quarter of all lines, but at least this many.
  */
 const SAME_NUMBER_MIN = 10;
 
-type Documents = Pick<RouteQuestion, 'telephony' | 'routing'>;
+type Documents = Pick<RouteQuery, 'telephony' | 'routing'>;
 
-/** @param calls of this node @returns of what there is too much; undefined: he may call */
-export function findExcess(
+/**
+ * Checks whether a new call would exceed the party's limit.
+ * @param calls The calls on this node.
+ * @returns A description of the exceeded limit, or undefined if the call is allowed.
+ */
+export function findExceededLimit(
   party: Party,
   plan: RoutePlan,
   calls: readonly CallState[],
   documents: Documents,
 ): string | undefined {
   if (party.kind === 'trunk') return findSameNumber(party.number, calls, documents);
-  return plan.kind === 'dial' && plan.target.kind === 'trunk' && !isForHelp(plan.target.number)
+  return plan.kind === 'dial' && plan.target.kind === 'trunk' && !isPublicEmergencyNumber(plan.target.number)
     ? findOutside(party.seatId, calls)
     : undefined;
 }
 
 function findOutside(seatId: string, calls: readonly CallState[]): string | undefined {
   const isOutside = ({ direction, caller, other, ringing }: CallState): boolean => {
-    const isHers = caller.party.kind === 'seat' && caller.party.seatId === seatId;
-    // Whom she has called in the house may have put her through, or forward his calls.
+    const isFromSeat = caller.party.kind === 'seat' && caller.party.seatId === seatId;
+    // An internal call also counts if the callee has transferred or forwarded it to an external number.
     const others = [other?.party, ...Object.values(ringing).map(({ target }) => target)];
-    return isHers && (direction === 'outbound' || others.some((one) => one?.kind === 'trunk'));
+    return isFromSeat && (direction === 'outbound' || others.some((one) => one?.kind === 'trunk'));
   };
   return calls.filter(isOutside).length < OUTSIDE_CALLS_MAX
     ? undefined
@@ -43,13 +47,13 @@ function findOutside(seatId: string, calls: readonly CallState[]): string | unde
 }
 
 /**
- * Whom a phone has called outside and put through to somebody else outside costs two lines, and counts for no phone any more: of
- * the whole house there may be as many as one phone has calls.
+ * Whether a call may be transferred. An outbound call that is transferred to another external number uses two lines and
+ * no longer counts against any seat, so all such calls together share the limit of one seat.
  */
 export function mayTransfer({ direction }: CallState, calls: readonly CallState[]): boolean {
-  const isLeft = (call: CallState): boolean =>
+  const isTrunkToTrunk = (call: CallState): boolean =>
     call.direction === 'outbound' && call.caller.party.kind === 'trunk' && call.other?.party.kind === 'trunk';
-  return direction !== 'outbound' || calls.filter(isLeft).length < OUTSIDE_CALLS_MAX;
+  return direction !== 'outbound' || calls.filter(isTrunkToTrunk).length < OUTSIDE_CALLS_MAX;
 }
 
 function findSameNumber(
@@ -60,11 +64,11 @@ function findSameNumber(
   const isSame = ({ caller }: CallState): boolean =>
     caller.party.kind === 'trunk' && caller.party.number === number;
   const lines = telephony.trunks.reduce((sum, { callsMax }) => sum + callsMax, 0);
-  const most = Math.max(SAME_NUMBER_MIN, Math.floor(lines / 4));
-  if (number === '' || calls.filter(isSame).length < most) return undefined;
-  // What the house itself has sent outside and a mobile telephone sends back.
+  const limit = Math.max(SAME_NUMBER_MIN, Math.floor(lines / 4));
+  if (number === '' || calls.filter(isSame).length < limit) return undefined;
+  // Exempt the hospital's own caller ID: these are outbound calls that a mobile phone has forwarded back.
   const own = normaliseNumber(number, routing.numberPlan);
   return telephony.trunks.some(({ callerId }) => callerId === own)
     ? undefined
-    : `one number has ${String(most)} calls`;
+    : `one number has ${String(limit)} calls`;
 }

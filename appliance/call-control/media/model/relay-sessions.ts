@@ -1,9 +1,9 @@
-/** What rtpengine 10.5.3 says to `list sessions all`: one line for each call that it has. Pure. */
+/** Parses the output of `list sessions all` in rtpengine 10.5.3, which has one line per call. Pure. */
 
 export interface RelaySessions {
-  /** Calls that this relay serves. */
+  /** Calls that this rtpengine owns. */
   readonly own: readonly string[];
-  /** Copies of the partner's, which it would serve if the partner died. */
+  /** Replicas of the partner's calls, which this rtpengine would serve if the partner failed. */
   readonly copies: readonly string[];
 }
 

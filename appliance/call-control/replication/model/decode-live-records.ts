@@ -1,12 +1,12 @@
 /**
- * Facts of live state as another release has written them, older or newer by one: what is missing gets its default, what
- * is not known here stays in the fact and is not looked at. Pure.
+ * Decodes live-state records, which may come from the previous or next release. Missing fields get defaults; unknown
+ * fields are kept but ignored. Pure.
  *
- * Invariant: whoever talks goes on talking. A call of a kind that is not known here is one of two parties, if it has
- * two; only without a caller is it none.
+ * Invariant: a connected call stays connected. A call in an unknown state is treated as connected if it has two
+ * parties, and is discarded only if it has no caller.
  */
 import type { Binding } from '../../agents/model/bindings.js';
-import { openSeat, type CallTakerState, type CallTakerStateName } from '../../agents/model/agent-state.js';
+import { openSeat, type AgentState, type AgentStateName } from '../../agents/model/agent-state.js';
 import { NO_ATTEMPTS, type PinAttempts } from '../../agents/model/pin-attempts.js';
 import type {
   CallState,
@@ -17,20 +17,20 @@ import type {
   RingingLeg,
 } from '../../calls/model/call-types.js';
 import { openEntry, type NewEntry, type QueueEntry } from '../../acd/model/queue-entry.js';
-import type { KeptSeat } from '../../agents/model/stored-seat.js';
+import type { PersistedSeat } from '../../agents/model/stored-seat.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 const CALL_STATES: readonly CallStateName[] = ['seeking', 'connecting', 'talking', 'ended'];
-const SEAT_STATES: readonly CallTakerStateName[] = ['loggedOut', 'ready', 'notReady', 'talking', 'wrapUp'];
-/** Above what a call has ever had: a new leg must not have the name of one that is there. */
+const SEAT_STATES: readonly AgentStateName[] = ['loggedOut', 'ready', 'notReady', 'talking', 'wrapUp'];
+/** Higher than any real leg count, so that a new leg never reuses an existing ID. */
 const LEGS_MADE = 1000;
 
 function fieldsOf(value: unknown): Fields {
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
-/** Somebody of a kind that is not known here is somebody outside. */
+/** A party of an unknown kind is treated as external. */
 function readParty(value: unknown): Party {
   const { kind } = fieldsOf(value);
   if (kind === 'trunk' || kind === 'seat') return value as Party;
@@ -51,7 +51,7 @@ function readPlace(value: unknown, sinceWallMs: number): Place | undefined {
   return { ...known, ...(fields as unknown as Place) };
 }
 
-/** Who cannot be rung by this release is not rung again. */
+/** Drops ringing legs whose target kind this release does not know. */
 function readRinging(value: unknown): CallState['ringing'] {
   const legs = Object.entries(fieldsOf(value)).filter(([, leg]) => {
     const { kind } = fieldsOf(fieldsOf(leg)['target']);
@@ -67,7 +67,7 @@ function nameOf(name: unknown, other: Leg | undefined, joining: CallState['joini
   return joining === undefined ? 'seeking' : 'connecting';
 }
 
-/** @returns undefined for what nobody can go on with */
+/** Decodes a call; returns undefined if it cannot be resumed. */
 export function readCall(value: unknown): CallState | undefined {
   const fields = fieldsOf(value);
   const { callId, home } = fields;
@@ -83,7 +83,7 @@ export function readCall(value: unknown): CallState | undefined {
     joinsFailed: 0,
     openedWallMs: 0,
     answeredWallMs: undefined,
-    // An older release does not say whether somebody was on hold.
+    // An older release does not record whether a party was on hold.
     isEmergency: false,
     wasSilenced: true,
     departmentId: undefined,
@@ -105,7 +105,7 @@ export function readCall(value: unknown): CallState | undefined {
   };
 }
 
-/** @returns undefined for what is no place */
+/** Decodes a queue entry; returns undefined if it is invalid. */
 export function readQueueEntry(value: unknown): QueueEntry | undefined {
   const fields = fieldsOf(value);
   const { callId, departmentId, arrivedWallMs, mediaNode } = fields;
@@ -122,19 +122,19 @@ function readBindings(value: unknown): readonly Binding[] {
     .map((binding) => ({ sipCallId: '', cseq: 0, sinceWallMs: 0, ...binding }) as unknown as Binding);
 }
 
-/** Somebody at work in a way that is not known here is offered nothing until he says that he is ready. */
-function readState(seatId: string, value: unknown): CallTakerState {
+/** An agent in an unknown state is set to not ready and gets no offers until going ready. */
+function readState(seatId: string, value: unknown): AgentState {
   const fields = fieldsOf(value);
-  const known = { ...openSeat(seatId, 0), ...fields, seatId } as CallTakerState;
+  const known = { ...openSeat(seatId, 0), ...fields, seatId } as AgentState;
   if (SEAT_STATES.includes(known.name)) return known;
-  return { ...known, name: known.callTakerId === undefined ? 'loggedOut' : 'notReady' };
+  return { ...known, name: known.agentId === undefined ? 'loggedOut' : 'notReady' };
 }
 
 export function readPinAttempts(value: unknown): PinAttempts {
   return { ...NO_ATTEMPTS, ...fieldsOf(value) };
 }
 
-export function readSeat(seatId: string, value: unknown): KeptSeat {
+export function readSeat(seatId: string, value: unknown): PersistedSeat {
   const { bindings, partnerBindings, state } = fieldsOf(value);
   return {
     bindings: readBindings(bindings),

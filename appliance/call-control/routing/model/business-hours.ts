@@ -1,4 +1,4 @@
-/** Whether a department is open. Pure: what the clock on its wall shows is given (time zones are not for here). */
+/** Decides whether a department is open. Pure: the caller supplies the local time and handles time zones. */
 import type { BusinessHours, OpenHours } from './routing-types.js';
 
 export interface LocalTime {
@@ -6,16 +6,16 @@ export interface LocalTime {
   readonly date: string;
   /** 1 is Monday. */
   readonly weekday: number;
-  /** Since midnight. */
+  /** Minutes since midnight. */
   readonly minutes: number;
 }
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
-/** In a row; no department is closed for longer. */
+/** The maximum number of consecutive days for which a department is assumed to be closed. */
 const HOLIDAYS_MAX = 14;
 
-/** @param text `08:30` @returns minutes since midnight */
+/** Converts a time such as `08:30` to minutes since midnight. */
 export function minutesOf(text: string): number {
   return Number(text.slice(0, 2)) * 60 + Number(text.slice(3, 5));
 }
@@ -33,7 +33,7 @@ export function isOpen(hours: BusinessHours | undefined, at: LocalTime): boolean
   return hours === undefined || hoursOf(hours, at).some((open) => isWithin(open, at.minutes));
 }
 
-/** @returns when it opens next, or has to be asked again; undefined: it is open */
+/** Returns when the department next opens or must be checked again; undefined if it is open. */
 export function closedUntil(
   hours: BusinessHours | undefined,
   nowWallMs: number,

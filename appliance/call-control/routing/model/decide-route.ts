@@ -1,13 +1,13 @@
-/** Where a call goes: by the number that was dialled, by who calls, by the hour. Pure. */
+/** Routes a call by dialled number, caller number and time of day. Pure. */
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
 import { isOpen, type LocalTime } from './business-hours.js';
 import { findNumberRule } from './find-number-rule.js';
-import type { CallerRule, Department, Reason, RoutingDocument, Target } from './routing-types.js';
+import type { CallerRule, Department, Reason, RoutingConfig, Target } from './routing-types.js';
 
 export interface CallFacts {
-  /** As dialled: user part of the Request-URI. */
+  /** The user part of the Request-URI. */
   readonly dialled: string;
-  /** As the trunk says; empty when it is withheld. */
+  /** The caller number from the trunk; empty if withheld. */
   readonly caller: string;
   readonly at: LocalTime;
 }
@@ -23,7 +23,7 @@ export type Route =
     }
   /** The caller hears that the department is closed. */
   | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason }
-  /** Nothing is known of the number. */
+  /** No rule matches the number. */
   | { readonly kind: 'unknown'; readonly reason: Reason };
 
 interface Found extends Target {
@@ -31,9 +31,9 @@ interface Found extends Target {
   readonly reason: Reason;
 }
 
-type Otherwise = RoutingDocument['otherwise'];
+type Otherwise = RoutingConfig['otherwise'];
 
-function findTarget(document: RoutingDocument, dialled: string, otherwise: Otherwise): Found | undefined {
+function findTarget(document: RoutingConfig, dialled: string, otherwise: Otherwise): Found | undefined {
   const rule = findNumberRule(document.numbers, dialled);
   if (rule !== undefined) {
     const reason = { key: 'route.number', ruleId: rule.id, values: { number: dialled } };
@@ -48,7 +48,7 @@ function targetOf({ departmentId, priority, skills }: Target): Target {
   return { departmentId, priority, skills };
 }
 
-/** Nobody lowers an emergency, and nobody sends it elsewhere. */
+/** Applies a caller rule. It never changes the priority or department of an emergency. */
 function withCaller(found: Found, rule: CallerRule | undefined): Found {
   if (rule === undefined || found.isEmergency) return found;
   const departmentId = rule.departmentId ?? found.departmentId;
@@ -60,9 +60,9 @@ function withCaller(found: Found, rule: CallerRule | undefined): Found {
   return { ...found, departmentId, priority: found.priority + rule.priority, reason };
 }
 
-/** Follows who stands in for a closed department; a circle ends where it began. */
+/** Follows the chain of covering departments to the first open one; returns undefined at a dead end or a cycle. */
 export function findOpen(
-  document: RoutingDocument,
+  document: RoutingConfig,
   departmentId: string,
   at: LocalTime,
 ): Department | undefined {
@@ -78,16 +78,16 @@ export function findOpen(
   return undefined;
 }
 
-export function decideRoute(document: RoutingDocument, facts: CallFacts): Route {
+export function decideRoute(document: RoutingConfig, facts: CallFacts): Route {
   return decide(document, facts, document.otherwise);
 }
 
-/** Only by rules that name the number: `otherwise` fits all of them. */
-export function decideNamedRoute(document: RoutingDocument, facts: CallFacts): Route {
+/** Like `decideRoute`, but ignores the catch-all `otherwise` rule. */
+export function decideNamedRoute(document: RoutingConfig, facts: CallFacts): Route {
   return decide(document, facts, undefined);
 }
 
-function decide(document: RoutingDocument, { dialled, caller, at }: CallFacts, otherwise: Otherwise): Route {
+function decide(document: RoutingConfig, { dialled, caller, at }: CallFacts, otherwise: Otherwise): Route {
   const number = normaliseNumber(dialled, document.numberPlan);
   const target = number === undefined ? undefined : findTarget(document, number, otherwise);
   if (target === undefined) {
@@ -112,15 +112,15 @@ function decide(document: RoutingDocument, { dialled, caller, at }: CallFacts, o
 export type OutboundRoute =
   | {
       readonly kind: 'trunks';
-      /** Normalised. */
+      /** The normalised number. */
       readonly number: string;
       readonly trunkIds: readonly string[];
       readonly reason: Reason;
     }
   | { readonly kind: 'refused'; readonly reason: Reason };
 
-/** For a call-taker who dials out. */
-export function decideOutbound(document: RoutingDocument, dialled: string): OutboundRoute {
+/** Chooses the trunks for an agent's outbound call. */
+export function decideOutbound(document: RoutingConfig, dialled: string): OutboundRoute {
   const number = normaliseNumber(dialled, document.numberPlan);
   const rule = number === undefined ? undefined : findNumberRule(document.outbound, number);
   if (number === undefined || rule === undefined) {

@@ -1,24 +1,24 @@
 /**
- * What a key, a word or a person's command does to a call that waits or is being answered. Pure. Everything that comes
- * in is decided on and noted, also what has no effect: only so is it known how often a trigger is right.
+ * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
+ * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
 import { matchWord, readText } from './match-keywords.js';
-import type { Reason, RoutingDocument, TriggerAction } from './routing-types.js';
+import type { Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 export type TriggerInput =
   | { readonly kind: 'key'; readonly key: string; readonly departmentId: string }
   | {
       readonly kind: 'text';
       readonly text: string;
-      /** Who says so: a person, or a recogniser with its name. */
+      /** The origin of the text: a person or the name of a recogniser. */
       readonly source: string;
       /** 0 to 1; 1 for a person. */
       readonly confidence: number;
     }
-  /** A call-taker's hot key. */
+  /** An agent's hot key. */
   | { readonly kind: 'hotKey' };
 
-/** What is noted of triggers; an emergency number is one that routing has decided on. */
+/** A trigger as it is recorded. `number` means that routing recognised an emergency number. */
 export type NotedTrigger = TriggerInput | { readonly kind: 'number' };
 
 export interface TriggerDecision {
@@ -28,7 +28,7 @@ export interface TriggerDecision {
 
 const NONE = { kind: 'none' } as const;
 
-export function decideTrigger(document: RoutingDocument, input: TriggerInput): TriggerDecision {
+export function decideTrigger(document: RoutingConfig, input: TriggerInput): TriggerDecision {
   switch (input.kind) {
     case 'key':
       return decideKey(document, input.key, input.departmentId);
@@ -42,8 +42,8 @@ export function decideTrigger(document: RoutingDocument, input: TriggerInput): T
   }
 }
 
-/** A rule of the department goes before one of all. */
-function decideKey(document: RoutingDocument, key: string, departmentId: string): TriggerDecision {
+/** A department's own rule takes precedence over a global one. */
+function decideKey(document: RoutingConfig, key: string, departmentId: string): TriggerDecision {
   const fitting = document.keys.filter((rule) => rule.key === key);
   const rule =
     fitting.find((one) => one.departmentId === departmentId) ??
@@ -54,9 +54,9 @@ function decideKey(document: RoutingDocument, key: string, departmentId: string)
   return { action: rule.action, reason: { key: 'trigger.key', ruleId: rule.id, values } };
 }
 
-/** An emergency goes before all else, then the order of the table. */
+/** Emergency rules are tried first, then the others in table order. */
 function decideText(
-  document: RoutingDocument,
+  document: RoutingConfig,
   { text, source, confidence }: Extract<TriggerInput, { kind: 'text' }>,
 ): TriggerDecision {
   const read = readText(text);

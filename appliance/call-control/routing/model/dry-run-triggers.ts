@@ -1,41 +1,41 @@
 /**
- * What keys and words of the past would do by another routing document: shown before it is activated. Pure.
+ * Replays past DTMF and keyword triggers against a proposed routing version before it is activated. Pure.
  *
- * Of a text only the word is kept that matched. So it is seen when a word would do something else, or nothing any more;
- * what a new word would have found is not.
+ * Only the matched keyword of a text is stored. The report therefore shows keywords that would act differently or not
+ * at all, but not what a new keyword would have matched.
  */
 import { decideRoute } from './decide-route.js';
 import { decideTrigger, type TriggerDecision } from './decide-trigger.js';
 import { sumMoves, type Move, type PastCall } from './dry-run.js';
-import type { RoutingDocument } from './routing-types.js';
+import type { RoutingConfig } from './routing-types.js';
 
 export interface PastTrigger {
   readonly call: PastCall;
-  /** number, key, text, hotKey */
+  /** One of `number`, `key`, `text` and `hotKey`. */
   readonly input: string;
-  /** The key, or the word that matched; empty when none did. */
+  /** The DTMF digit or matched keyword; empty if none matched. */
   readonly word: string;
   readonly source: string;
   readonly confidence: number;
-  /** What came of it. */
+  /** The recorded outcome. */
   readonly outcome: string;
-  /** The emergency was taken back as none. */
+  /** Whether the emergency was later undone. */
   readonly isUndone: boolean;
 }
 
-/** From and to: `emergency`, `callback`, `none`, `to reception`. */
+/** `from` and `to` are actions such as `emergency`, `callback`, `none` or `to reception`. */
 export interface TriggerMove extends Move {
   readonly input: string;
   readonly word: string;
 }
 
 export interface TriggerReport {
-  /** That could be decided on again. */
+  /** Number of triggers that could be replayed. */
   readonly triggers: number;
   readonly same: number;
-  /** What would do something else, most often first. */
+  /** Triggers that would act differently, most frequent first. */
   readonly moves: readonly TriggerMove[];
-  /** Calls that were made emergencies, and would not be: to be looked at by a person. */
+  /** Calls that were escalated to emergencies and no longer would be. These need human review. */
   readonly emergenciesLost: readonly string[];
 }
 
@@ -43,16 +43,19 @@ type Action = TriggerDecision['action'];
 
 export const NO_TRIGGERS: TriggerReport = { triggers: 0, same: 0, moves: [], emergenciesLost: [] };
 
-/** Of the rest the call itself did not allow it, whatever the rules said: somebody talked to the caller already. */
+/**
+ * Outcomes that the rules determined. In other cases the call's state prevented the action, e.g. because it was already
+ * connected.
+ */
 const BY_RULES = new Set(['done', 'nothing']);
 
 function decideAgain(
-  document: RoutingDocument,
+  document: RoutingConfig,
   { call, input, word, source, confidence }: PastTrigger,
 ): Action {
   if (input === 'text')
     return decideTrigger(document, { kind: 'text', text: word, source, confidence }).action;
-  // What a key does depends on where the caller waits.
+  // The effect of a digit depends on the caller's queue.
   const route = decideRoute(document, call);
   const departmentId = route.kind === 'queue' ? route.departmentId : '';
   return decideTrigger(document, { kind: 'key', key: word, departmentId }).action;
@@ -68,7 +71,7 @@ function isSame(a: Action, b: Action): boolean {
   return a.priority === b.priority && a.skills.join('\n') === b.skills.join('\n');
 }
 
-/** Of two parts of the past. */
+/** Merges the reports of two periods. */
 export function joinTriggerReports(one: TriggerReport, more: TriggerReport): TriggerReport {
   return {
     triggers: one.triggers + more.triggers,
@@ -79,8 +82,8 @@ export function joinTriggerReports(one: TriggerReport, more: TriggerReport): Tri
 }
 
 export function dryRunTriggers(
-  active: RoutingDocument,
-  proposed: RoutingDocument,
+  active: RoutingConfig,
+  proposed: RoutingConfig,
   past: readonly PastTrigger[],
 ): TriggerReport {
   const decided = past
@@ -92,7 +95,7 @@ export function dryRunTriggers(
       before: decideAgain(active, trigger),
       after: decideAgain(proposed, trigger),
     }))
-    // The word was there and did nothing: it was denied (没有胸痛), and would be again.
+    // Skip a keyword that matched but had no effect: it was negated (没有胸痛) and would be again.
     .filter(({ trigger: { input, outcome }, before }) => {
       return input !== 'text' || outcome !== 'nothing' || before.kind === 'none';
     });

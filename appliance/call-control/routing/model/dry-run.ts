@@ -1,6 +1,6 @@
-/** What another routing document would have made of calls that have been: shown before it is activated. Pure. */
+/** Replays past calls against a proposed routing version before it is activated. Pure. */
 import { decideRoute, type CallFacts, type Route } from './decide-route.js';
-import type { RoutingDocument } from './routing-types.js';
+import type { RoutingConfig } from './routing-types.js';
 
 export interface PastCall extends CallFacts {
   readonly callId: string;
@@ -12,7 +12,7 @@ export interface ChangedCall {
   readonly after: Route;
 }
 
-/** How many go from where to where. */
+/** The number of calls whose outcome changes from one value to another. */
 export interface Move {
   readonly from: string;
   readonly to: string;
@@ -22,11 +22,11 @@ export interface Move {
 export interface DryRunReport {
   readonly calls: number;
   readonly same: number;
-  /** Examples, the latest first: at most EXAMPLES_MAX. */
+  /** Up to `EXAMPLES_MAX` examples, newest first. */
   readonly changed: readonly ChangedCall[];
-  /** Most first. */
+  /** Most frequent first. */
   readonly moves: readonly Move[];
-  /** Calls that are emergencies now and would be none: to be looked at by a person. */
+  /** Calls that are emergencies now and no longer would be. These need human review. */
   readonly emergenciesLost: readonly string[];
 }
 
@@ -55,7 +55,7 @@ function isEmergency(route: Route): boolean {
   return route.kind === 'queue' && route.isEmergency;
 }
 
-/** Those that differ in nothing but their number are one. */
+/** Merges moves that differ only in their count. */
 export function sumMoves<M extends Move>(moves: readonly M[]): readonly M[] {
   const sums = new Map<string, M>();
   for (const move of moves) {
@@ -65,7 +65,7 @@ export function sumMoves<M extends Move>(moves: readonly M[]): readonly M[] {
   return [...sums.values()].sort((a, b) => b.calls - a.calls);
 }
 
-/** Of two parts of the past. */
+/** Merges the reports of two periods. */
 export function joinReports(one: DryRunReport, more: DryRunReport): DryRunReport {
   return {
     calls: one.calls + more.calls,
@@ -77,8 +77,8 @@ export function joinReports(one: DryRunReport, more: DryRunReport): DryRunReport
 }
 
 export function dryRun(
-  active: RoutingDocument,
-  proposed: RoutingDocument,
+  active: RoutingConfig,
+  proposed: RoutingConfig,
   calls: readonly PastCall[],
 ): DryRunReport {
   const changed = calls.flatMap((call) => {

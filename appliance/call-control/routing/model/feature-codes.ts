@@ -1,13 +1,13 @@
 /**
- * What a call-taker dials to say something to the call centre: `*11*4711*1234#`. Pure; the codes are configuration,
- * because a house may have them already for something else.
+ * Feature codes that an agent dials, such as `*11*4711*1234#`. Pure. The codes are configurable because a hospital may
+ * already use them for something else.
  */
 
 export type FeatureCommand =
-  | { readonly kind: 'login'; readonly callTakerId: string; readonly pin: string }
+  | { readonly kind: 'login'; readonly agentId: string; readonly pin: string }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ready' }
-  /** The reason as its number in the house's list; empty when none was dialled. */
+  /** `reason` is a number from the hospital's list of reasons; empty if none was dialled. */
   | { readonly kind: 'notReady'; readonly reason: string }
   | { readonly kind: 'disposition'; readonly code: string }
   | { readonly kind: 'emergency' };
@@ -23,21 +23,21 @@ export const DEFAULT_FEATURE_CODES: FeatureCodes = {
   emergency: '*99',
 };
 
-/** No number has such a key: what was dialled is a code, or was to be one. */
+/** Whether the dialled string is or was meant to be a feature code. Phone numbers never contain `*` or `#`. */
 export function isCode(dialled: string): boolean {
   return /[*#]/.test(dialled);
 }
 
-/** What may be written of what was dialled: somewhere in a code, also a mistyped one, may be a PIN. */
+/** Redacts a dialled string for logs and CDRs. Any feature code, even a mistyped one, may contain a PIN. */
 export function withoutPin(dialled: string, codes: FeatureCodes): string {
   if (!isCode(dialled)) return dialled;
   return Object.values(codes).find((code) => dialled.startsWith(code)) ?? '*';
 }
 
-/** More is no code that anybody dials. */
+/** No valid feature code is longer than this. */
 const CHARACTERS_MAX = 40;
 
-/** @returns the parts behind the code; undefined when it is not this one */
+/** Returns the arguments that follow `code`, or undefined if a different code was dialled. */
 function partsOf(dialled: string, code: string): readonly string[] | undefined {
   if (!dialled.startsWith(code)) return undefined;
   const rest = dialled.slice(code.length).replace(/#$/, '');
@@ -49,7 +49,7 @@ function isDigits(text: string): boolean {
   return /^\d{1,16}$/.test(text);
 }
 
-/** How many numbers may follow each code, at least and at most. */
+/** The minimum and maximum number of arguments of each code. */
 const NUMBERS: Readonly<Record<FeatureCommand['kind'], readonly [least: number, most: number]>> = {
   login: [2, 2],
   logout: [0, 0],
@@ -59,13 +59,17 @@ const NUMBERS: Readonly<Record<FeatureCommand['kind'], readonly [least: number, 
   emergency: [0, 0],
 };
 
-/** @param parts the numbers behind the code @returns undefined for a command that does not exist, or without what it needs */
+/**
+ * Builds a command.
+ * @param parts The numeric arguments that follow the code.
+ * @returns The command, or undefined if the kind is unknown or the arguments are invalid.
+ */
 export function makeCommand(kind: string, parts: readonly string[]): FeatureCommand | undefined {
   if (!isKind(kind)) return undefined;
   const [least, most] = NUMBERS[kind];
   if (parts.length < least || parts.length > most || !parts.every(isDigits)) return undefined;
   const [first = '', pin = ''] = parts;
-  if (kind === 'login') return { kind, callTakerId: first, pin };
+  if (kind === 'login') return { kind, agentId: first, pin };
   if (kind === 'notReady') return { kind, reason: first };
   return kind === 'disposition' ? { kind, code: first } : { kind };
 }
@@ -74,7 +78,10 @@ function isKind(kind: string): kind is FeatureCommand['kind'] {
   return Object.hasOwn(NUMBERS, kind);
 }
 
-/** @returns undefined for anything that is no code of the house, or one without what it needs */
+/**
+ * Parses a dialled feature code.
+ * @returns The command, or undefined if the code is not configured or its arguments are invalid.
+ */
 export function findFeatureCommand(dialled: string, codes: FeatureCodes): FeatureCommand | undefined {
   if (dialled.length > CHARACTERS_MAX) return undefined;
   for (const [kind, code] of Object.entries(codes)) {

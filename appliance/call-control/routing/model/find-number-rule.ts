@@ -1,7 +1,7 @@
-/** Which rule fits a number. Pure: both are in normal form (cluster/base/telephone-number.ts). */
+/** Matches a number against rules. Pure; both must be normalised (cluster/base/telephone-number.ts). */
 import { matchesNumber } from '../../../../cluster/base/telephone-number.js';
 
-/** The rule that says most about the number: the whole number, then the longest beginning; the first of equal ones. */
+/** Returns the most specific rule: an exact match, otherwise the longest prefix. The first of equal rules wins. */
 export function findNumberRule<T extends { readonly number: string }>(
   rules: readonly T[],
   number: string,

@@ -1,29 +1,28 @@
 /**
- * Finds words of a table in what somebody typed or a recogniser heard. Full width and half width, upper and lower case
- * are the same. Chinese has no spaces: a word is found wherever it stands. Other words are found as words, in the
- * singular or the plural, also with a hyphen between them.
+ * Finds keywords in typed or recognised text. Matching ignores case and character width. Chinese has no spaces, so a
+ * Chinese keyword matches anywhere. Other keywords match whole words, singular or plural, also when hyphenated.
  *
- * A word that is denied right before it (没有胸痛, "no chest pain") is reported as denied. Only right before it: a
- * denial further away may mean something else (没有力气，胸痛), and to miss an emergency costs more than to ring a
- * seat for nothing. Whoever asks (有无胸痛) has denied nothing: a plain "no" behind it does.
+ * A keyword directly preceded by a negation (没有胸痛, "no chest pain") is reported as negated. A negation further away
+ * is ignored because it may refer to something else (没有力气，胸痛), and missing an emergency costs more than a false
+ * alarm. A question (有无胸痛) is not a negation unless a plain "no" follows it.
  *
- * The cost is the length of the text times the number of words, whatever the text holds.
+ * The cost is the text length times the number of keywords, whatever the text contains.
  */
 
-/** Longer texts are no sentence of a caller; what stands behind is not looked at. */
+/** A caller's utterance is never this long; the rest of the text is ignored. */
 const TEXT_CHARACTERS_MAX = 4000;
 
-const MARKS = ',.;:!?/()[]{}。、【】「」\n';
+const PUNCTUATION = ',.;:!?/()[]{}。、【】「」\n';
 
 const QUESTIONS_ZH = ['有无', '有没有'];
-/** Not 无法判断: nobody knows. */
+/** Must not match 无法判断 ("cannot tell"). */
 const NO_ZH = /^[\s:?,]*(?:没有|没|无|否)(?=[\s\p{P}]|$)/u;
-const DENIALS_ZH = ['没有', '没', '无', '不', '未', '否认', '并无'];
-const DENIALS_EN = ['no', 'not', 'without', 'denies', 'never'];
+const NEGATIONS_ZH = ['没有', '没', '无', '不', '未', '否认', '并无'];
+const NEGATIONS_EN = ['no', 'not', 'without', 'denies', 'never'];
 /** Latin Extended-B ends here. */
 const LATIN_MAX = 0x24f;
-/** With the spaces around it. */
-const DENIAL_CHARACTERS_MAX = 10;
+/** Length of the longest negation, including the surrounding spaces. */
+const NEGATION_CHARACTERS_MAX = 10;
 
 export interface WordMatch {
   readonly word: string;
@@ -32,7 +31,7 @@ export interface WordMatch {
 
 interface ReadText {
   readonly plain: string;
-  /** Latin words, with one space before, between and behind. */
+  /** The Latin words, separated and surrounded by single spaces. */
   readonly tokens: string;
 }
 
@@ -46,7 +45,10 @@ function isLatinWord(character: string): boolean {
   );
 }
 
-/** `No, chest-pains!` -> ` no , chest pain ! `: what a mark divides is not one thing. */
+/**
+ * Tokenises text: `No, chest-pains!` -> ` no , chest pain ! `. Punctuation is kept so that phrases do not match across
+ * it.
+ */
 function tokensOf(plain: string): string {
   let tokens = ' ';
   let word = '';
@@ -58,14 +60,14 @@ function tokensOf(plain: string): string {
     if (isLatinWord(character)) word += character;
     else {
       endWord();
-      if (MARKS.includes(character)) tokens += `${character} `;
+      if (PUNCTUATION.includes(character)) tokens += `${character} `;
     }
   }
   endWord();
   return tokens;
 }
 
-/** Good enough to take "pains" for "pain"; both sides of a comparison pass it. */
+/** Strips a plural "s". This is crude but sufficient, because it is applied to both sides of a comparison. */
 function singular(word: string): string {
   return word.length > 3 && word.endsWith('s') && !word.endsWith('ss') ? word.slice(0, -1) : word;
 }
@@ -80,38 +82,41 @@ function isLatin(word: string): boolean {
   return true;
 }
 
-/** Every place where the word stands; one that is not denied decides. */
-function findIn(text: string, wanted: string, isDeniedAt: (at: number) => boolean): boolean | undefined {
+/** Returns whether all occurrences are negated, or undefined if there are none. One plain occurrence decides. */
+function findIn(text: string, wanted: string, isNegatedAt: (at: number) => boolean): boolean | undefined {
   let found: boolean | undefined;
   for (let at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
-    if (!isDeniedAt(at)) return false;
+    if (!isNegatedAt(at)) return false;
     found = true;
   }
   return found;
 }
 
-function isDeniedZh(text: string, at: number, end: number): boolean {
+function isNegatedZh(text: string, at: number, end: number): boolean {
   const before = text.slice(Math.max(0, at - 3), at);
   if (QUESTIONS_ZH.some((question) => before.endsWith(question))) return NO_ZH.test(text.slice(end));
-  return DENIALS_ZH.some((denial) => before.endsWith(denial));
+  return NEGATIONS_ZH.some((denial) => before.endsWith(denial));
 }
 
-function isDeniedEn(tokens: string, at: number): boolean {
-  const before = tokens.slice(Math.max(0, at - DENIAL_CHARACTERS_MAX), at + 1);
-  return DENIALS_EN.some((denial) => before.endsWith(` ${denial} `));
+function isNegatedEn(tokens: string, at: number): boolean {
+  const before = tokens.slice(Math.max(0, at - NEGATION_CHARACTERS_MAX), at + 1);
+  return NEGATIONS_EN.some((denial) => before.endsWith(` ${denial} `));
 }
 
-/** Each line by itself (`Fever: no`, `Chest pain`), then all as one: a sentence may go on in the next. */
+/**
+ * Matches each line separately (`Fever: no`, `Chest pain`), then the joined lines, because a sentence may span a line
+ * break.
+ */
 function findLatin(tokens: string, wanted: string): boolean | undefined {
-  const find = (text: string): boolean | undefined => findIn(text, wanted, (at) => isDeniedEn(text, at));
+  const find = (text: string): boolean | undefined => findIn(text, wanted, (at) => isNegatedEn(text, at));
   return find(tokens) ?? find(tokens.replaceAll('\n ', ''));
 }
 
-/** @returns undefined when the word is not there */
+/** Matches a keyword; returns undefined if the text does not contain it. */
 export function matchWord(word: string, { plain, tokens }: ReadText): WordMatch | undefined {
   const wanted = normalised(word);
   const isDenied = isLatin(wanted)
     ? findLatin(tokens, tokensOf(wanted))
-    : findIn(plain, wanted, (at) => isDeniedZh(plain, at, at + wanted.length));
+    : findIn(plain, wanted, (at) => isNegatedZh(plain, at, at + wanted.length));
   return isDenied === undefined ? undefined : { word, isDenied };
 }

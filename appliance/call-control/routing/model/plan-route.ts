@@ -1,20 +1,20 @@
-/** Where a call that has just come in goes. Pure: who calls, what was dialled, what the documents say. */
+/** Decides where a new call goes, from the caller, the dialled number and the configuration. Pure. */
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '../../../../firmware-config/schema/telephony.js';
 import type { CallEvent, Place, Target } from '../../calls/model/call-types.js';
 import { findFeatureCommand, isCode, type FeatureCommand } from './feature-codes.js';
 import type { LocalTime } from './business-hours.js';
 import { decideNamedRoute, decideOutbound, decideRoute, findOpen } from './decide-route.js';
-import type { Reason, RoutingDocument } from './routing-types.js';
+import type { Reason, RoutingConfig } from './routing-types.js';
 import type { Peer } from './peer.js';
 
-export interface RouteQuestion {
+export interface RouteQuery {
   readonly telephony: Telephony;
-  readonly routing: RoutingDocument;
+  readonly routing: RoutingConfig;
   readonly dialled: string;
-  /** What is said of the caller; only a trunk is believed. */
+  /** The claimed caller number; trusted only from a trunk. */
   readonly callerNumber: string;
-  /** The phone may. */
+  /** Whether the phone may call external numbers. */
   readonly callsOutside: boolean;
   readonly at: LocalTime;
   readonly nowWallMs: number;
@@ -28,43 +28,43 @@ export type RoutePlan =
   | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason }
   | { readonly kind: 'refuse'; readonly status: number; readonly reason: Reason };
 
-const HELP_DIGITS_MAX = 3;
+const EMERGENCY_NUMBER_DIGITS_MAX = 3;
 
-export function planRoute(peer: Peer['kind'], question: RouteQuestion): RoutePlan {
+export function planRoute(peer: Peer['kind'], question: RouteQuery): RoutePlan {
   const { dialled, telephony } = question;
   if (peer === 'trunk') return planQueue(question);
   const command = findFeatureCommand(dialled, telephony.featureCodes);
-  // What a phone says of itself gives nobody another place (RFC 3325 9.1).
+  // A phone's claimed identity must not affect routing (RFC 3325 9.1).
   return command === undefined
     ? planTransfer({ ...question, callerNumber: '' })
     : { kind: 'command', command };
 }
 
-/** Where a seat's call or transfer leads: to a seat, to a department, or out. */
-export function planTransfer(question: RouteQuestion): RoutePlan {
+/** Routes a seat's call or transfer to a seat, a department or an external number. */
+export function planTransfer(question: RouteQuery): RoutePlan {
   const seat = question.findByExtension(question.dialled);
   if (seat !== undefined)
     return { kind: 'dial', target: { kind: 'seat', seatId: seat.id }, isOutbound: false };
-  // A rule for all numbers would give the PIN of a mistyped login to a department, or to the carrier.
+  // A catch-all rule would otherwise send the PIN of a mistyped login to a department or the carrier.
   if (isCode(question.dialled))
     return { kind: 'refuse', status: 404, reason: { key: 'route.code', ruleId: undefined, values: {} } };
-  // What a rule names comes first, so that no outbound rule takes an emergency number out of the house; `otherwise` fits
-  // every number and comes last, or no seat could ever dial out.
+  // Explicit number rules come first, so that no outbound rule sends an emergency number to a carrier. `otherwise`
+  // matches every number and comes last, or no seat could dial out.
   const queued = planQueue(question, decideNamedRoute);
   if (queued.kind !== 'refuse') return queued;
   const outbound = planOutbound(question);
-  // What a rule forbids is not for the reception either.
+  // A number that a rule forbids must not fall through to the default department.
   if (outbound.kind !== 'refuse' || outbound.reason.ruleId !== undefined) return outbound;
   const rest = planQueue(question);
   return rest.kind === 'refuse' ? outbound : rest;
 }
 
 /**
- * Whether a caller who shows this number may be called back. Numbers are forged to have others call where it costs most, and a PBX
- * may show one of the house. Abroad a rule for calls out has to allow it, within the country none may forbid it; an emergency is
- * called wherever it is.
+ * Whether a caller with this number may be called back. Caller IDs are forged to trigger expensive calls, and a PBX may
+ * present one of the hospital's own numbers. An international number needs an outbound rule that allows it; a domestic
+ * one is allowed unless a rule forbids it. Outbound rules do not restrict emergencies.
  */
-export function mayCallBack(question: RouteQuestion, isUrgent: boolean): boolean {
+export function mayCallBack(question: RouteQuery, isUrgent: boolean): boolean {
   const { telephony, routing } = question;
   const number = normaliseNumber(question.dialled, routing.numberPlan);
   const isOurs =
@@ -73,19 +73,19 @@ export function mayCallBack(question: RouteQuestion, isUrgent: boolean): boolean
     planQueue(question, decideNamedRoute).kind !== 'refuse';
   if (isOurs || isUrgent) return !isOurs;
   const plan = planOutbound(question);
-  const isUnspoken = plan.kind === 'refuse' && plan.reason.key === 'outbound.unknown';
+  const hasNoRule = plan.kind === 'refuse' && plan.reason.key === 'outbound.unknown';
   return (
-    plan.kind === 'dial' || (isUnspoken && number?.startsWith(`+${routing.numberPlan.countryCode}`) === true)
+    plan.kind === 'dial' || (hasNoRule && number?.startsWith(`+${routing.numberPlan.countryCode}`) === true)
   );
 }
 
 /**
- * What becomes of a call that has waited so long that it goes to another department: whoever stands in for that one when it is
- * closed has the call; where nobody does, it has waited long enough. An emergency knows no hours.
- * @param to the other department
+ * Returns the events for a call that overflows to another department. If that department is closed, the call goes to
+ * the one that covers for it, or ends as having waited too long. Emergencies ignore business hours.
+ * @param to The overflow department.
  */
 export function planOverflow(
-  routing: RoutingDocument,
+  routing: RoutingConfig,
   to: string,
   place: Place | undefined,
   at: LocalTime,
@@ -98,8 +98,8 @@ export function planOverflow(
     : [overflowed, { kind: 'movedByTrigger', place: { ...place, departmentId, skills: [] } }];
 }
 
-/** What becomes of who waits in a department in which nobody is any more: nothing while it is open. */
-export function planClosing(routing: RoutingDocument, place: Place, at: LocalTime): readonly CallEvent[] {
+/** Returns the events for a call queued in a department with no agent logged in; none while the department is open. */
+export function planClosing(routing: RoutingConfig, place: Place, at: LocalTime): readonly CallEvent[] {
   const departmentId = findOpen(routing, place.departmentId, at)?.id;
   if (departmentId === undefined) return [{ kind: 'departmentClosed' }];
   return departmentId === place.departmentId
@@ -107,12 +107,15 @@ export function planClosing(routing: RoutingDocument, place: Place, at: LocalTim
     : [{ kind: 'movedByTrigger', place: { ...place, departmentId } }];
 }
 
-/** 110, 119, 999: whatever a phone may not do, it calls for help. @param number normalised */
-export function isForHelp(number: string): boolean {
-  return number.length <= HELP_DIGITS_MAX;
+/**
+ * Whether this is a public emergency number such as 110, 119 or 999, which every phone may dial.
+ * @param number A normalised number.
+ */
+export function isPublicEmergencyNumber(number: string): boolean {
+  return number.length <= EMERGENCY_NUMBER_DIGITS_MAX;
 }
 
-function planQueue(question: RouteQuestion, decide = decideRoute): RoutePlan {
+function planQueue(question: RouteQuery, decide = decideRoute): RoutePlan {
   const { routing, dialled, callerNumber, at, nowWallMs } = question;
   const route = decide(routing, { dialled, caller: callerNumber, at });
   if (route.kind === 'unknown') return { kind: 'refuse', status: 404, reason: route.reason };
@@ -127,11 +130,11 @@ function planQueue(question: RouteQuestion, decide = decideRoute): RoutePlan {
   };
 }
 
-function planOutbound({ routing, dialled, callsOutside }: RouteQuestion): RoutePlan {
+function planOutbound({ routing, dialled, callsOutside }: RouteQuery): RoutePlan {
   const outbound = decideOutbound(routing, dialled);
   if (outbound.kind === 'refused') return { kind: 'refuse', status: 404, reason: outbound.reason };
   const { trunkIds, number, reason } = outbound;
-  if (!callsOutside && !isForHelp(number))
+  if (!callsOutside && !isPublicEmergencyNumber(number))
     return { kind: 'refuse', status: 403, reason: { ...reason, key: 'outbound.seat' } };
   return { kind: 'dial', target: { kind: 'trunk', trunkIds, number }, isOutbound: true };
 }

@@ -1,52 +1,54 @@
 /**
- * What a hospital decides about its calls, as data: versioned, tried on past calls before it counts, and taken back.
- * Its checks are in firmware-config; whatever comes here names only departments that exist.
+ * A hospital's routing configuration. It is versioned, can be tried on past calls before activation, and can be rolled
+ * back. Validation is in firmware-config, so every department named here exists.
  */
 import type { NumberPlan } from '../../../../cluster/base/telephone-number.js';
 
-/** `08:00` to `17:30`; until midnight is `24:00`. Over midnight it takes two of them. */
+/**
+ * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
+ */
 export interface OpenHours {
   readonly from: string;
   readonly to: string;
 }
 
 export interface BusinessHours {
-  /** Days by ISO 8601: 1 is Monday. */
+  /** Weekdays follow ISO 8601: 1 is Monday. */
   readonly weekly: readonly (OpenHours & { readonly days: readonly number[] })[];
-  /** Holidays and days worked in exchange, by date; no hours: closed all day. */
+  /** Holidays and make-up working days, by date. An empty `hours` means closed all day. */
   readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
 }
 
 export interface Department {
   readonly id: string;
   readonly names: { readonly zh: string; readonly en: string };
-  /** Undefined: day and night. */
+  /** Undefined means always open. */
   readonly hours?: BusinessHours;
-  /** Where callers go when it is closed; undefined: they hear so. */
+  /** The department that covers for this one when it is closed; if undefined, callers hear the closed announcement. */
   readonly closedTo?: string;
 }
 
-/** What a rule makes of a call. */
+/** Where a rule sends a call. */
 export interface Target {
   readonly departmentId: string;
-  /** 0 is ordinary, larger goes first. */
+  /** Higher goes first; 0 is normal. */
   readonly priority: number;
   readonly skills: readonly string[];
 }
 
 export interface NumberRule extends Target {
   readonly id: string;
-  /** In normalised form; `400123*` is every number that begins so. */
+  /** A normalised number; `400123*` matches every number with that prefix. */
   readonly number: string;
-  /** A number for emergencies: no department is asked whether it is open. */
+  /** Whether this is an emergency number, which ignores business hours. */
   readonly isEmergency: boolean;
 }
 
 export interface CallerRule {
   readonly id: string;
-  /** As in NumberRule. */
+  /** A pattern as in `NumberRule`. */
   readonly number: string;
-  /** Added to what the dialled number gives: a patient after surgery, an ambulance. */
+  /** Added to the priority of the dialled number, e.g. for a post-operative patient or an ambulance. */
   readonly priority: number;
   readonly departmentId?: string;
 }
@@ -57,29 +59,29 @@ export type TriggerAction =
 export interface KeyRule {
   readonly id: string;
   readonly key: string;
-  /** Undefined: in every queue. */
+  /** Undefined means every queue. */
   readonly departmentId?: string;
   readonly action: TriggerAction;
 }
 
 export interface WordRule {
   readonly id: string;
-  /** Chinese is found anywhere in a text, other languages as whole words. */
+  /** Chinese keywords match anywhere in a text; others match whole words. */
   readonly words: readonly string[];
   readonly action: TriggerAction;
-  /** Of a recogniser, 0 to 1: what is less certain is only noted. */
+  /** Minimum recogniser confidence, from 0 to 1. A less certain match is only recorded. */
   readonly confidenceMin: number;
 }
 
 export interface OutboundRule {
   readonly id: string;
-  /** As in NumberRule. */
+  /** A pattern as in `NumberRule`. */
   readonly number: string;
-  /** In the order in which they are tried. */
+  /** The trunks to try, in order. */
   readonly trunkIds: readonly string[];
 }
 
-export interface RoutingDocument {
+export interface RoutingConfig {
   readonly numberPlan: NumberPlan;
   readonly departments: readonly Department[];
   readonly numbers: readonly NumberRule[];
@@ -87,11 +89,11 @@ export interface RoutingDocument {
   readonly keys: readonly KeyRule[];
   readonly words: readonly WordRule[];
   readonly outbound: readonly OutboundRule[];
-  /** Where a number leads that no rule knows; undefined: it is refused with 404. */
+  /** The target for numbers that match no rule; if undefined, they are rejected with 404. */
   readonly otherwise?: Target;
 }
 
-/** Why something was decided: a rule's id, and a text key with its values for panel and log. */
+/** The reason for a decision: the rule ID, and a message key with its values for the panel and the log. */
 export interface Reason {
   readonly key: string;
   readonly ruleId: string | undefined;

@@ -1,4 +1,4 @@
-/** What applications may ask of their dialogs besides SIP: commands that drachtio-srf does not know. */
+/** Executes the dialog commands that Wardline adds to the drachtio protocol. */
 import type { DialogCommand, ListDialogsCommand } from '../../control/control-command.js';
 import type { ControlReply } from '../../control/control-framing.js';
 import {
@@ -24,7 +24,7 @@ export interface DialogCommandsParts {
   readonly clients: ClientRequests;
 }
 
-type OfOneDialog = Exclude<DialogCommand, { readonly type: 'dialogs' | 'take' }>;
+type SingleDialogCommand = Exclude<DialogCommand, { readonly type: 'dialogs' | 'take' }>;
 
 export class DialogCommands {
   readonly #parts: DialogCommandsParts;
@@ -55,18 +55,26 @@ export class DialogCommands {
     if (command.type === 'adopt') servers.onAdopted(dialog);
   }
 
-  /** Without those whose address has gone: they live on at the partner, and whoever got them here would end them. */
+  /**
+   * Excludes dialogs whose service address has moved. They continue on the partner, and an application that adopted
+   * them here would end them.
+   */
   #findOrphans({ tag, homes, kind }: ListDialogsCommand): readonly string[] {
     const { router, dialogs, identities } = this.#parts.context;
     return router.orphansOf(tag).filter((id) => {
       const dialog = dialogs.findById(id);
-      if (dialog === undefined || !identities.holdsHome(dialog.addressId)) return false;
+      if (dialog === undefined || !identities.holdsAddressId(dialog.addressId)) return false;
       if (kind !== '' && kind !== dialog.kind) return false;
       return homes.length === 0 || homes.includes(dialog.addressId);
     });
   }
 
-  #runIn(dialog: Dialog, application: EngineApplication, ids: AnswerIds, command: OfOneDialog): ControlReply {
+  #runIn(
+    dialog: Dialog,
+    application: EngineApplication,
+    ids: AnswerIds,
+    command: SingleDialogCommand,
+  ): ControlReply {
     const { keeper, clients } = this.#parts;
     switch (command.type) {
       case 'payload':

@@ -1,7 +1,6 @@
 /**
- * Keeps dialogs: in the table, in the application router and in the partner's store, with the timers that belong to
- * them, until they end. It decides when the engine itself ends or refreshes a session, and has others send what that
- * takes.
+ * Manages the lifetime of dialogs: their entries in the table, the application router and the partner's store, and
+ * their timers. It decides when the engine ends or refreshes a session and delegates the sending to `OwnRequests`.
  */
 import { writeUnsolicitedBye } from '../../control/control-reply.js';
 import type { UnacknowledgedSuccess } from '../../dialog/dialog-snapshot.js';
@@ -16,24 +15,24 @@ import { sentMeta, type EngineApplication, type EngineContext } from '../engine-
 import type { StopReason } from '../cdr-events.js';
 import type { DialogRoutes } from './dialog-routes.js';
 
-/** Requests that the engine sends on its own account; client-requests.ts. */
+/** Requests that the engine originates. Implemented in engine-requests.ts. */
 export interface OwnRequests {
-  /** @returns what is sent and where */
+  /** @returns The BYE and the flow it is sent on. */
   sendBye(dialog: Dialog, reason: string): { readonly bytes: Buffer; readonly flow: SipFlow };
-  /** An UPDATE, or a re-INVITE with the session that is agreed on. */
+  /** Refreshes the session with an UPDATE, or with a re-INVITE that repeats the current SDP. */
   refresh(dialog: Dialog): void;
-  /** Gives up re-INVITEs under way: their dialog ends. */
+  /** Cancels pending re-INVITEs because the dialog is ending. */
   cancelWithin(dialog: Dialog): void;
 }
 
-export interface SuccessUnderWay {
+export interface PendingSuccess {
   readonly seq: number;
   readonly bytes: Buffer;
   readonly flow: SipFlow;
   readonly transactionId: string;
 }
 
-/** Of a subscription for which nobody says how long. */
+/** Default duration of a subscription without Expires. */
 const SUBSCRIPTION_SECONDS = 3600;
 
 class SessionClock implements TimerTarget {
@@ -51,16 +50,19 @@ class SessionClock implements TimerTarget {
   }
 }
 
-interface Waiting extends SuccessUnderWay {
+interface Waiting extends PendingSuccess {
   readonly repeater: ResponseRepeater;
 }
 
 export class DialogKeeper {
   readonly #context: EngineContext;
   readonly #routes: DialogRoutes;
-  /** Newest last: a re-INVITE may be answered before the ACK of the first INVITE is here (RFC 5407 3.1.5). */
+  /**
+   * Unacknowledged 2xx responses, newest last. A re-INVITE may be answered before the initial ACK arrives (RFC 5407
+   * 3.1.5).
+   */
   readonly #successes = new Map<Dialog, readonly Waiting[]>();
-  /** What an application wants done in a dialog whose first ACK is not here. */
+  /** Application commands deferred until the dialog's initial ACK arrives. */
   readonly #afterAck = new Map<Dialog, (() => void)[]>();
   readonly #sessions = new Map<Dialog, SessionClock>();
   #requests: OwnRequests | undefined;
@@ -70,7 +72,7 @@ export class DialogKeeper {
     this.#routes = routes;
   }
 
-  /** Before anything else; the two need each other. */
+  /** Resolves the circular dependency. Must be called first. */
   connect(requests: OwnRequests): void {
     this.#requests = requests;
   }
@@ -81,25 +83,25 @@ export class DialogKeeper {
     else this.#context.router.bindDialog(dialog.id, owner);
   }
 
-  /** Who speaks in it has it, also when it had been somebody else's. */
+  /** Assigns the dialog to the application that sent a message in it, replacing any previous owner. */
   bind(dialog: Dialog, application: EngineApplication): void {
     if (this.#context.router.adoptDialog(dialog.id, application)) dialog.appTags = application.tags;
   }
 
-  /** Writes it down as it is now. */
+  /** Replicates the dialog's current state. */
   publish(dialog: Dialog): void {
     if (dialog.isOver) return;
     const { publisher } = this.#context;
     if (publisher.isActive) publisher.putDialog(dialog, this.#snapshotSuccess(dialog));
   }
 
-  /** Every dialog again: the store has lost what was written. */
+  /** Replicates every dialog again after the store has lost its records. */
   publishAll(): void {
     for (const dialog of this.#context.dialogs) this.publish(dialog);
   }
 
-  /** A 2xx is about to be sent: it is resent until `acknowledge`; without an ACK the dialog ends (13.3.1.4). */
-  awaitAck(dialog: Dialog, success: SuccessUnderWay): void {
+  /** Retransmits a 2xx that is about to be sent until `acknowledge`. Without an ACK the dialog is ended (13.3.1.4). */
+  awaitAck(dialog: Dialog, success: PendingSuccess): void {
     const { wheel, settings, clock } = this.#context;
     const send = (): void => {
       this.#sendAgain(dialog, success);
@@ -118,7 +120,7 @@ export class DialogKeeper {
     dialog.underWay.equalSeqUntilMs = Math.min(dialog.underWay.equalSeqUntilMs, clock.monotonicMs());
   }
 
-  /** @returns the transaction id to tell the application, undefined for an ACK that was seen before */
+  /** @returns The transaction ID to report to the application, or undefined for a duplicate ACK. */
   acknowledge(dialog: Dialog, seq: number): string | undefined {
     const waiting = this.#waitingOf(dialog).find((one) => one.seq === seq);
     if (waiting === undefined) return undefined;
@@ -132,8 +134,8 @@ export class DialogKeeper {
   }
 
   /**
-   * Runs `then` when the peer has acknowledged that the call is answered, or the call has ended meanwhile; at once
-   * wherever nothing is to be waited for. A BYE of the side that was called must not be sent before (RFC 3261 15).
+   * Runs `then` once the caller has acknowledged the answer or the call has ended, or immediately if no ACK is
+   * outstanding. The callee must not send a BYE before the ACK (RFC 3261 15).
    */
   whenAcknowledged(dialog: Dialog, then: () => void): void {
     if (dialog.role !== 'uas' || dialog.state !== 'confirmedNoAck') {
@@ -143,18 +145,18 @@ export class DialogKeeper {
     this.#afterAck.set(dialog, [...(this.#afterAck.get(dialog) ?? []), then]);
   }
 
-  /** After the ACK has been told, or in the end. */
+  /** Runs the deferred commands, after the ACK has been delivered or when the dialog ends. */
   runAfterAck(dialog: Dialog): void {
     const waiting = this.#afterAck.get(dialog) ?? [];
     this.#afterAck.delete(dialog);
     for (const run of waiting) run();
   }
 
-  findSuccess(dialog: Dialog): SuccessUnderWay | undefined {
+  findSuccess(dialog: Dialog): PendingSuccess | undefined {
     return this.#waitingOf(dialog).at(-1);
   }
 
-  /** A session timer was agreed on, or none. */
+  /** Sets or clears the negotiated session timer. */
   setSessionTimer(dialog: Dialog, timer: SessionTimer | undefined): void {
     dialog.sessionTimer = timer;
     this.#sessions.get(dialog)?.timer?.cancel();
@@ -168,7 +170,7 @@ export class DialogKeeper {
     this.#sessions.set(dialog, clock);
   }
 
-  /** A subscription lasts so long, and as much longer as its last NOTIFY may take (RFC 6665 4.1.2.3). */
+  /** Expires a subscription after `seconds` plus the time its final NOTIFY may take (RFC 6665 4.1.2.3). */
   setExpiry(dialog: Dialog, seconds = SUBSCRIPTION_SECONDS): void {
     if (dialog.isOver || dialog.kind !== 'SUBSCRIBE') return;
     const { clock, settings } = this.#context;
@@ -178,7 +180,7 @@ export class DialogKeeper {
     this.publish(dialog);
   }
 
-  /** It is over on both sides, or the other side does not know it. Idempotent. */
+  /** Removes a dialog that has ended on both sides or is unknown to the peer. Idempotent. */
   end(dialog: Dialog): void {
     if (dialog.isOver) return;
     dialog.state = 'terminated';
@@ -186,7 +188,7 @@ export class DialogKeeper {
     dialog.underWay.acknowledge();
     this.setSessionTimer(dialog, undefined);
     this.#context.dialogs.remove(dialog);
-    // Another branch of a fork may go by the same name.
+    // Another branch of a fork may have the same ID.
     if (this.#context.dialogs.findById(dialog.id) === undefined)
       this.#context.router.releaseDialog(dialog.id);
     this.#context.publisher.removeDialog(dialog);
@@ -194,7 +196,7 @@ export class DialogKeeper {
     this.runAfterAck(dialog);
   }
 
-  /** The engine itself ends a session: BYE with a Reason, and a word to the application. */
+  /** Ends a session on the engine's initiative: sends a BYE with a Reason and notifies the application. */
   endByEngine(
     dialog: Dialog,
     why: { readonly cause: number; readonly text: string; readonly record: StopReason },
@@ -202,7 +204,7 @@ export class DialogKeeper {
     if (dialog.isOver) return;
     this.#requests?.cancelWithin(dialog);
     const owner = this.#context.router.findDialogOwner(dialog.id);
-    // Before the BYE: one that fails at once would end the dialog, and its application would not hear of it.
+    // End the dialog first. Otherwise a BYE that fails immediately would end it without notifying the application.
     this.end(dialog);
     const sent = this.#requests?.sendBye(dialog, `SIP;cause=${String(why.cause)};text="${why.text}"`);
     if (sent === undefined) return;
@@ -220,18 +222,21 @@ export class DialogKeeper {
     else this.endByEngine(dialog, { cause: 408, text: 'Session timer expired', record: 'session-expired' });
   };
 
-  /** The peer owes them a final response (RFC 3261 15.1.2). One that stays away would leave them there for ever. */
+  /**
+   * The peer must still respond to pending INVITEs (RFC 3261 15.1.2). Cancels them after a timeout, so that they do not
+   * leak if it never does.
+   */
   #giveUpInvites(dialog: Dialog): void {
     if (dialog.underWay.outgoingInvites === 0) return;
     const onDue = new Deadline(() => this.#requests?.cancelWithin(dialog));
     this.#context.wheel.schedule(64 * this.#context.settings.t1Ms, onDue);
   }
 
-  /** The connection that the INVITE came by may have broken since: then by the one that leads to the caller now. */
-  #sendAgain(dialog: Dialog, { bytes, flow }: SuccessUnderWay): void {
+  /** Retransmits a 2xx, on the dialog's current flow if the INVITE's connection has closed. */
+  #sendAgain(dialog: Dialog, { bytes, flow }: PendingSuccess): void {
     const { wire, routes } = this.#context;
-    const send = (way: SipFlow | undefined): void => {
-      if (way !== undefined) wire.send(bytes, way, { onSendError: () => undefined });
+    const send = (nextFlow: SipFlow | undefined): void => {
+      if (nextFlow !== undefined) wire.send(bytes, nextFlow, { onSendError: () => undefined });
     };
     if (routes.isAlive(flow)) send(flow);
     else this.#routes.withFlow(dialog, send);

@@ -1,6 +1,6 @@
 /**
- * Requests in dialogs: whether they can be accepted now (RFC 3261 12.2.2, 14.2; RFC 3311 5.2; RFC 3262), and who gets
- * them; those of dialogs whose application is gone wait for it.
+ * Handles incoming in-dialog requests: checks whether they are acceptable now (RFC 3261 12.2.2, 14.2; RFC 3311 5.2;
+ * RFC 3262) and delivers them. If the dialog's application has disconnected, requests wait for a successor.
  */
 import { writeDialogMessage } from '../../control/control-reply.js';
 import type { Dialog } from '../../dialog/dialog.js';
@@ -10,7 +10,7 @@ import { ignoringSyntax } from '../../message/sip-syntax-error.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import { Deadline } from '../../transaction/deadline.js';
 import { AdoptionQueue } from '../takeover/adoption-queue.js';
-import { decideRefusal, type Refusal } from '../uas/decide-rejection.js';
+import { decideRejection, type Rejection } from '../uas/decide-rejection.js';
 import type { DialogKeeper } from './dialog-keeper.js';
 import {
   arrivalMeta,
@@ -24,15 +24,15 @@ import type { NewRequests } from '../uas/new-requests.js';
 import type { ServerRequestTable } from '../uas/server-request-table.js';
 import type { ServerRequest } from '../uas/server-request.js';
 
-export const NOT_FOUND: Refusal = { status: 481, reason: 'Call/Transaction Does Not Exist' };
-export const TERMINATED: Refusal = { status: 487, reason: 'Request Terminated' };
+export const NOT_FOUND: Rejection = { status: 481, reason: 'Call/Transaction Does Not Exist' };
+export const TERMINATED: Rejection = { status: 487, reason: 'Request Terminated' };
 /**
- * Out of a dialog that nobody knows, drachtio-server hands these to an application as new (facts: loss). SUBSCRIBE is none of
- * them here: a phone that hears of 481 subscribes anew (RFC 6665 4.1.2.2). Nor is OPTIONS: who asks whether his call is there
- * still would be told yes.
+ * Methods that drachtio-server delivers as new requests if their dialog is unknown. SUBSCRIBE is excluded here because
+ * a 481 makes the phone resubscribe (RFC 6665 4.1.2.2). OPTIONS is excluded because a peer probing its call would be
+ * told that it still exists.
  */
-const GIVEN_WITHOUT_DIALOG = new Set(['INFO', 'NOTIFY', 'MESSAGE', 'PUBLISH']);
-/** Far above the time in which call control hears of an address, and has taken over the calls of the other one. */
+const DELIVERED_WITHOUT_DIALOG = new Set(['INFO', 'NOTIFY', 'MESSAGE', 'PUBLISH']);
+/** Well above the time call control needs to learn of an address and to take over the calls of the other address. */
 const IMPORT_DUE_MS = 1500;
 
 function hasOwnInvite({ underWay, state, role }: Dialog): boolean {
@@ -47,7 +47,7 @@ export interface DialogRequestsParts {
   readonly context: EngineContext;
   readonly keeper: DialogKeeper;
   readonly table: ServerRequestTable;
-  /** Takes what belongs to no dialog that anybody knows. */
+  /** Handles requests whose dialog is unknown. */
   readonly news: NewRequests;
 }
 
@@ -55,20 +55,20 @@ export class DialogRequests {
   readonly #context: EngineContext;
   readonly #keeper: DialogKeeper;
   readonly #table: ServerRequestTable;
-  readonly #news: NewRequests;
-  /** In dialogs whose application is gone, or that may come with an import. */
+  readonly #newRequests: NewRequests;
+  /** Requests whose dialog has no application or may still be imported. */
   readonly #waiting = new Set<ServerRequest>();
   readonly #awaited: AdoptionQueue;
-  /** Under way. */
+  /** Number of imports in progress. */
   #imports = 0;
 
   constructor({ context, keeper, table, news }: DialogRequestsParts) {
     this.#context = context;
     this.#keeper = keeper;
     this.#table = table;
-    this.#news = news;
+    this.#newRequests = news;
     this.#awaited = new AdoptionQueue(context, (request, dialog) => {
-      this.#answerForNobody(request, dialog);
+      this.#respondUnadopted(request, dialog);
     });
     table.connect((request) => {
       this.#waiting.delete(request);
@@ -91,12 +91,12 @@ export class DialogRequests {
   }
 
   /**
-   * A service address is here some 50 ms before the order to take over its dialogs. Whoever was told 481 in that time
-   * would end his call (RFC 3261 12.2.1.2), and the other party would stay in it for ever.
+   * A service address arrives about 50 ms before the command to take over its dialogs. A 481 in that window would make
+   * the sender end its call (RFC 3261 12.2.1.2) and leave the other party connected indefinitely.
    */
   #mayBeImported({ to }: SipMessage): boolean {
     const { publisher, identities, names } = this.#context;
-    // A dialog may have gone to another address than the one that it was made at (dialog-handover.ts).
+    // Check every address: a dialog may have moved away from the one that created it (dialog-handover.ts).
     const isOurs = identities.addressIds.some((addressId) => names.isTagOf(addressId, to.tag));
     return publisher.isActive && isOurs;
   }
@@ -110,7 +110,10 @@ export class DialogRequests {
     request.deadline = this.#context.wheel.schedule(IMPORT_DUE_MS, onDue);
   }
 
-  /** A phone whose connection has broken speaks by a new one: no other leads to it (RFC 5626 5.3). */
+  /**
+   * Switches the dialog to the phone's new connection if the old one has closed. It is the only way to reach the phone
+   * (RFC 5626 5.3).
+   */
   #learnConnection(dialog: Dialog, flow: SipFlow): void {
     if (flow.connectionId === undefined || this.#context.routes.isAlive(dialog.flow)) return;
     dialog.flow = flow;
@@ -118,14 +121,14 @@ export class DialogRequests {
     this.#keeper.publish(dialog);
   }
 
-  /** The ACK for a 2xx. */
+  /** Handles the ACK for a 2xx. */
   onAck(ack: SipMessage, arrival: Arrival): void {
     const dialog = this.#context.dialogs.findOfRequest(ack);
     if (dialog === undefined) return;
     const transactionId = this.#keeper.acknowledge(dialog, ack.cseq.number);
     if (transactionId === undefined) return;
     this.#learnAnswer(dialog, ack);
-    // Who adopts the dialog is told that it is confirmed.
+    // An application that adopts the dialog later sees that it is confirmed, so it does not need the ACK.
     const isAwaited = this.#awaited.isAwaited(dialog);
     const owner = isAwaited ? undefined : this.#context.router.findDialogOwner(dialog.id);
     if (owner !== undefined) {
@@ -136,12 +139,12 @@ export class DialogRequests {
     this.#keeper.runAfterAck(dialog);
   }
 
-  /** Requests in dialogs that are not known wait for the import that may bring them (takeover.ts). */
+  /** Holds requests for unknown dialogs until the import finishes (takeover.ts). */
   beginImport(): void {
     this.#imports += 1;
   }
 
-  /** @param addressId whose dialogs are here now; undefined: they could not be read, which is tried again */
+  /** @param addressId The address whose dialogs were imported, or undefined if reading failed and will be retried. */
   endImport(addressId: string | undefined): void {
     this.#imports -= 1;
     for (const request of [...this.#waiting])
@@ -149,27 +152,27 @@ export class DialogRequests {
       else this.#resumeAfterImport(request);
   }
 
-  /** Both addresses may have come here, and the dialogs of one are read after those of the other. */
+  /** Both addresses may have moved here, and their dialogs are imported one address at a time. */
   #mayComeLater({ message, dialog, meta }: ServerRequest, addressId: string | undefined): boolean {
     if (message === undefined || dialog !== undefined || !this.#mayBeImported(message)) return false;
     const { dialogs, names, clock, settings } = this.#context;
     if (dialogs.findOfRequest(message) !== undefined) return false;
-    // Its sender waits no longer (RFC 3261 17.1.2.2, timer F).
+    // Stop waiting once the sender has timed out (RFC 3261 17.1.2.2, timer F).
     if (addressId === undefined) return clock.wallMs() - meta.atMs < 64 * settings.t1Ms;
     return !names.isTagOf(addressId, message.to.tag);
   }
 
-  /** An application may take what waits now. */
+  /** Offers the waiting requests again now that an application is available. */
   onApplicationReady(): void {
     for (const request of [...this.#waiting]) this.offer(request);
   }
 
-  /** An application has adopted it, or speaks in it. */
+  /** Releases held requests once an application adopts the dialog or sends a message in it. */
   onAdopted(dialog: Dialog): void {
     this.#awaited.release(dialog);
   }
 
-  /** A re-INVITE of the partner's dialog goes on here. */
+  /** Resumes a pending re-INVITE taken over from the partner. */
   adopt(request: ServerRequest, dialog: Dialog, seq: number): void {
     this.#table.keep(request);
     dialog.remoteSeq = Math.max(dialog.remoteSeq ?? 0, seq);
@@ -188,7 +191,7 @@ export class DialogRequests {
     }
     const owner = this.#context.router.findDialogOwner(dialog.id);
     if (owner === undefined) {
-      if (dialog.isOver) this.#table.refuse(request, { status: 200, reason: 'OK' });
+      if (dialog.isOver) this.#table.reject(request, { status: 200, reason: 'OK' });
       else if (!this.#waiting.has(request)) {
         this.#waiting.add(request);
         this.#startDeadline(request);
@@ -197,7 +200,7 @@ export class DialogRequests {
     }
     this.#waiting.delete(request);
     this.#context.router.openTransaction(request.id, owner);
-    this.#give(request, owner, dialog);
+    this.#deliver(request, owner, dialog);
   }
 
   #resumeAfterImport(request: ServerRequest): void {
@@ -216,31 +219,31 @@ export class DialogRequests {
 
   #onUnknownDialog(request: ServerRequest): void {
     const wanted = { verb: request.method.toLowerCase() };
-    const application = GIVEN_WITHOUT_DIALOG.has(request.method)
+    const application = DELIVERED_WITHOUT_DIALOG.has(request.method)
       ? this.#context.router.findApplication(wanted)
       : undefined;
     if (application === undefined) {
-      this.#table.refuse(request, NOT_FOUND);
+      this.#table.reject(request, NOT_FOUND);
       return;
     }
     this.#context.router.openTransaction(request.id, application);
-    this.#news.give(request, application);
+    this.#newRequests.deliver(request, application);
   }
 
   #accept(request: ServerRequest, dialog: Dialog, message: SipMessage): void {
-    const refusal = this.#findRefusal(dialog, message);
-    if (refusal !== undefined) {
-      this.#table.refuse(request, refusal);
+    const rejection = this.#findRejection(dialog, message);
+    if (rejection !== undefined) {
+      this.#table.reject(request, rejection);
       return;
     }
     dialog.remoteSeq = Math.max(dialog.remoteSeq ?? 0, message.cseq.number);
     if (message.method === 'INVITE') {
       dialog.underWay.incomingInvite = request.id;
-      this.#table.sayTrying(request);
+      this.#table.sendTrying(request);
     }
     if (message.method === 'UPDATE') this.#noteUpdate(request, dialog);
     if (message.method === 'PRACK' && !this.#acceptPrack(dialog, message)) {
-      this.#table.refuse(request, NOT_FOUND);
+      this.#table.reject(request, NOT_FOUND);
       return;
     }
     if (message.method === 'BYE') this.#offerBye(request, dialog, message);
@@ -248,26 +251,29 @@ export class DialogRequests {
     else this.offer(request);
   }
 
-  /** An application that has answered the INVITE knows no PRACK any more (drachtio-srf 5.0.29 says 501), its successor none yet. */
+  /**
+   * Responds to the PRACK itself if the application cannot: drachtio-srf 5.0.29 responds 501 once it has answered the
+   * INVITE, and a successor does not know the provisional response.
+   */
   #onPrack(request: ServerRequest, dialog: Dialog, message: SipMessage): void {
     this.#learnAnswer(dialog, message);
     const reliable = this.#inviteOf(dialog)?.reliable;
-    if (reliable === undefined) this.#table.refuse(request, { status: 200, reason: 'OK' });
+    if (reliable === undefined) this.#table.reject(request, { status: 200, reason: 'OK' });
     else this.offer(request);
     reliable?.runWaiting();
   }
 
-  /** RFC 3261 12.2.2, RFC 4028 9, and what cannot be done now. */
-  #findRefusal(dialog: Dialog, message: SipMessage): Refusal | undefined {
+  /** Checks CSeq order (RFC 3261 12.2.2), glare and the session interval (RFC 4028 9). */
+  #findRejection(dialog: Dialog, message: SipMessage): Rejection | undefined {
     const { clock, settings } = this.#context;
     const { underWay, remoteSeq } = dialog;
     const { number } = message.cseq;
     const mayBeEqual = underWay.equalSeqUntilMs > clock.monotonicMs();
     const isOld = remoteSeq !== undefined && (mayBeEqual ? number < remoteSeq : number <= remoteSeq);
     if (isOld) return { status: 500, reason: 'CSeq out of order' };
-    const crossing = this.#findCrossing(dialog, message);
-    if (crossing !== undefined) return crossing;
-    return decideRefusal({
+    const glare = this.#findGlare(dialog, message);
+    if (glare !== undefined) return glare;
+    return decideRejection({
       request: message,
       isMerged: false,
       policy: settings.sessionTimers,
@@ -276,11 +282,11 @@ export class DialogRequests {
     });
   }
 
-  /** A change of the session that crosses another one (RFC 3261 14.2, RFC 3311 5.2). */
-  #findCrossing(dialog: Dialog, message: SipMessage): Refusal | undefined {
+  /** Detects a session change that overlaps another one (RFC 3261 14.2, RFC 3311 5.2). */
+  #findGlare(dialog: Dialog, message: SipMessage): Rejection | undefined {
     const { method, body } = message;
     if (method !== 'INVITE' && method !== 'UPDATE') return undefined;
-    // RFC 5407 3.1.3: who has sent BYE has no session any more that could be changed.
+    // RFC 5407 3.1.3: after we have sent a BYE there is no session left to modify.
     if (dialog.underWay.outgoingByes > 0) return NOT_FOUND;
     const isOurs = method === 'INVITE' ? hasOwnInvite(dialog) : body.length > 0 && hasOwnOffer(dialog);
     const isTheirs = method === 'INVITE' ? this.#owesFinal(dialog) : this.#owesAnswer(dialog, message);
@@ -291,12 +297,12 @@ export class DialogRequests {
     return isOurs ? { status: 491, reason: 'Request Pending' } : undefined;
   }
 
-  /** The peer has an INVITE in this dialog that is not answered. */
+  /** Checks whether an INVITE from the peer is still unanswered in this dialog. */
   #owesFinal({ underWay, state, role }: Dialog): boolean {
     return underWay.incomingInvite !== undefined || (state === 'early' && role === 'uas');
   }
 
-  /** Whether an UPDATE of the peer is too early: another one, or an offer of its own, waits (RFC 3311 5.2). */
+  /** Checks whether the peer's UPDATE overlaps its own pending UPDATE or offer (RFC 3311 5.2). */
   #owesAnswer({ underWay }: Dialog, update: SipMessage): boolean {
     if (underWay.incomingUpdate !== undefined) return true;
     const { incomingInvite } = underWay;
@@ -310,7 +316,7 @@ export class DialogRequests {
     if (invite !== undefined) invite.pendingUpdate = request;
   }
 
-  /** The INVITE that made this early dialog and is not answered yet. */
+  /** Returns the unanswered INVITE that created this early dialog. */
   #inviteOf(dialog: Dialog): ServerRequest | undefined {
     if (dialog.state !== 'early' || dialog.role !== 'uas') return undefined;
     const { initialInvite } = dialog.underWay;
@@ -320,15 +326,18 @@ export class DialogRequests {
 
   #acceptPrack(dialog: Dialog, message: SipMessage): boolean {
     const rack = ignoringSyntax(() => message.rack);
-    // Also when the INVITE is answered: the PRACK may have been on its way (RFC 3262 3).
+    // Accept it even after the final response: the PRACK may have been in flight (RFC 3262 3).
     const { initialInvite, equalSeqUntilMs } = dialog.underWay;
     const reliable = initialInvite === undefined ? undefined : this.#table.find(initialInvite)?.reliable;
-    // What it acknowledges was sent by the engine before this one, which is gone.
-    const isOfBefore = reliable === undefined && equalSeqUntilMs > this.#context.clock.monotonicMs();
-    return rack !== undefined && (isOfBefore || reliable?.acknowledge(rack) === true);
+    // After a takeover, the PRACK may acknowledge a response that the previous engine sent.
+    const isFromPreviousEngine =
+      reliable === undefined && equalSeqUntilMs > this.#context.clock.monotonicMs();
+    return rack !== undefined && (isFromPreviousEngine || reliable?.acknowledge(rack) === true);
   }
 
-  /** The answer to an offer of ours may stand in an ACK or a PRACK (RFC 3261 13.2.1, RFC 3262 5). */
+  /**
+   * Records the remote SDP from an ACK or PRACK, which may carry the answer to our offer (RFC 3261 13.2.1, RFC 3262 5).
+   */
   #learnAnswer(dialog: Dialog, message: SipMessage): void {
     const description = findDescription(message);
     if (description === undefined) return;
@@ -346,59 +355,62 @@ export class DialogRequests {
     });
   }
 
-  /** Nobody adopted the dialog: a call that has ended is ended, everything else may be asked again. */
-  #answerForNobody(request: ServerRequest, dialog: Dialog): void {
+  /**
+   * Responds when no application adopted the dialog in time. A BYE ends the call; other requests get 500 with
+   * Retry-After.
+   */
+  #respondUnadopted(request: ServerRequest, dialog: Dialog): void {
     const { message, method } = request;
     if (message === undefined) return;
     if (method === 'BYE') {
       this.#endByPeer(dialog, message);
-      this.#table.refuse(request, { status: 200, reason: 'OK' });
+      this.#table.reject(request, { status: 200, reason: 'OK' });
       return;
     }
     const headers = [{ name: 'Retry-After', value: String(this.#context.names.retrySeconds()) }];
-    this.#table.refuse(request, { status: 500, reason: 'Server Internal Error', headers });
+    this.#table.reject(request, { status: 500, reason: 'Server Internal Error', headers });
   }
 
-  /** The dialog is over when the BYE is here, whatever the application says (RFC 3261 15.1.2). */
+  /** A BYE ends the dialog regardless of the application's response (RFC 3261 15.1.2). */
   #onBye(request: ServerRequest, dialog: Dialog, message: SipMessage): void {
     const { router } = this.#context;
-    // Before the INVITE that made an early dialog is refused, with which the dialog is gone.
+    // Find the owner first: rejecting the INVITE of an early dialog removes the dialog.
     const owner = router.findDialogOwner(dialog.id);
     this.#endByPeer(dialog, message);
     if (owner === undefined) {
-      this.#table.refuse(request, { status: 200, reason: 'OK' });
+      this.#table.reject(request, { status: 200, reason: 'OK' });
       return;
     }
     router.openTransaction(request.id, owner);
-    this.#give(request, owner, dialog);
+    this.#deliver(request, owner, dialog);
   }
 
   #endByPeer(dialog: Dialog, bye: SipMessage): void {
-    // A second BYE may have waited behind the first.
+    // A second BYE may have been queued behind the first.
     if (dialog.isOver) return;
     this.#terminatePending(dialog);
     this.#context.records.stop('network', 'normal-release', bye);
     this.#keeper.end(dialog);
   }
 
-  /** INVITEs that nobody has answered get their answer before the dialog is forgotten (RFC 3261 15.1.2). */
+  /** Responds to pending INVITEs before the dialog is removed (RFC 3261 15.1.2). */
   #terminatePending({ underWay }: Dialog): void {
     for (const id of [underWay.initialInvite, underWay.incomingInvite]) {
       const invite = id === undefined ? undefined : this.#table.find(id);
       if (invite === undefined) continue;
-      // The BYE is the end that is recorded.
+      // The BYE produces the CDR stop event.
       invite.isRecorded = false;
-      // Nobody else tells the application that its caller has gone: it has no dialog yet that could hear of the BYE.
+      // Report a CANCEL: the application has no dialog object yet that could receive the BYE.
       if (id === underWay.initialInvite) this.#table.withdraw(invite);
-      this.#table.refuse(invite, TERMINATED);
+      this.#table.reject(invite, TERMINATED);
     }
   }
 
-  #give(request: ServerRequest, owner: EngineApplication, dialog: Dialog): void {
+  #deliver(request: ServerRequest, owner: EngineApplication, dialog: Dialog): void {
     const { message } = request;
     if (message === undefined) return;
     request.deadline?.cancel();
-    // An UPDATE before the answer goes by the name of its INVITE (facts: UPDATE during an unanswered INVITE).
+    // An UPDATE before the answer is delivered under its INVITE's transaction ID, as in drachtio-server.
     const invite = request.method === 'UPDATE' ? this.#inviteOf(dialog) : undefined;
     const transactionId = invite?.id ?? request.id;
     const notice = { meta: request.meta, transactionId, dialogId: dialog.id, sip: canonicalText(message) };
@@ -409,7 +421,7 @@ export class DialogRequests {
     const { wheel, settings } = this.#context;
     request.deadline?.cancel();
     const onDue = new Deadline(() => {
-      this.#table.refuse(request, { status: 503, reason: 'Service Unavailable' });
+      this.#table.reject(request, { status: 503, reason: 'Service Unavailable' });
       this.#context.router.closeTransaction(request.id);
     });
     request.deadline = wheel.schedule(settings.pendingInviteMs, onDue);

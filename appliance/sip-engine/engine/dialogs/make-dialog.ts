@@ -1,4 +1,6 @@
-/** Dialogs made of the two messages that create them (RFC 3261 12.1), and what later messages change (12.2). */
+/**
+ * Creates dialogs from their initial request and response (RFC 3261 12.1) and updates them from later messages (12.2).
+ */
 import { controlDialogId } from '../../control/control-reply.js';
 import { Dialog, type DialogKind, type DialogState, type SessionDescription } from '../../dialog/dialog.js';
 import { isSameHost } from '../../message/ip-address.js';
@@ -15,7 +17,7 @@ export interface UasDialogOptions {
   readonly source: SipFlow;
   readonly addressId: string;
   readonly localTag: string;
-  /** Value of the Contact that our response shows. */
+  /** The Contact value in our response. */
   readonly localContact: string;
   readonly state: DialogState;
   readonly natDetection: boolean;
@@ -24,10 +26,10 @@ export interface UasDialogOptions {
 }
 
 export interface UacDialogOptions {
-  /** As we sent it. */
+  /** The request as sent. */
   readonly request: SipMessage;
   readonly response: SipMessage;
-  /** The way the response came: of a fork, each branch has its own. */
+  /** The flow the response arrived on. Each branch of a fork has its own. */
   readonly flow: SipFlow;
   readonly addressId: string;
   readonly state: DialogState;
@@ -36,7 +38,7 @@ export interface UacDialogOptions {
   readonly wallMs: number;
 }
 
-/** The first Contact; undefined when there is none or `*`. */
+/** Returns the first Contact, or undefined if there is none or it is `*`. */
 export function findContact(message: SipMessage): NameAddress | undefined {
   const { contacts } = message;
   return contacts === '*' ? undefined : contacts[0];
@@ -52,7 +54,7 @@ function party(message: SipMessage, header: 'From' | 'To'): string {
   return detachedText(withoutTag(message.header(header) ?? ''));
 }
 
-/** REFER subscribes to its own outcome (RFC 3515 2.4.4). */
+/** A REFER creates an implicit subscription (RFC 3515 2.4.4). */
 export function kindOf(method: string): DialogKind {
   return method === 'INVITE' ? 'INVITE' : 'SUBSCRIBE';
 }
@@ -66,9 +68,9 @@ function takesUpdate(message: SipMessage): boolean {
 }
 
 /**
- * A Contact with another host than the one that the UDP request came from, with no proxy in between, is an address
- * behind a NAT; requests go where the messages come from. Another port alone is none: many phones send from one port
- * and listen at the other (RFC 3261 18.1.1).
+ * Detects NAT: the Contact host differs from the UDP source address and no proxy is in between. Requests then go to the
+ * source address. A different port alone does not count, because many phones send from one port and listen on another
+ * (RFC 3261 18.1.1).
  */
 function isBehindNat(contact: string, flow: SipFlow, hasRoute: boolean): boolean {
   if (flow.protocol !== 'udp' || hasRoute) return false;
@@ -124,7 +126,10 @@ export type NotifiedDialogOptions = Omit<UacDialogOptions, 'response' | 'state'>
   readonly notify: SipMessage;
 };
 
-/** Of a NOTIFY that is here before the response to its SUBSCRIBE: the notifier's route, in its order (12.1.1). */
+/**
+ * Creates a dialog from a NOTIFY that precedes the response to its SUBSCRIBE. The route set is the NOTIFY's
+ * Record-Route, in order (12.1.1).
+ */
 export function makeNotifiedDialog(options: NotifiedDialogOptions): Dialog {
   const { notify, flow } = options;
   const dialog = newUacDialog({ ...options, state: 'confirmed' }, notify.from.tag ?? '');
@@ -167,7 +172,10 @@ function newUacDialog(options: Omit<UacDialogOptions, 'response'>, remoteTag: st
   });
 }
 
-/** What a response to the request that makes the dialog says of the other side (12.1.2); a later one says it anew. */
+/**
+ * Sets the route set, target and remote SDP from a response to the dialog-creating request (12.1.2). A later response
+ * overwrites them.
+ */
 export function learnFromResponse(dialog: Dialog, response: SipMessage, natDetection: boolean): void {
   const contact = findContact(response)?.uri;
   dialog.routeSet = recordRoutes(response).reverse();
@@ -180,7 +188,7 @@ export function learnFromResponse(dialog: Dialog, response: SipMessage, natDetec
   dialog.underWay.route = undefined;
 }
 
-/** A target refresh (12.2.1.2, 12.2.2): the Contact of a re-INVITE, UPDATE, or of their 2xx. */
+/** Applies a target refresh (12.2.1.2, 12.2.2) from the Contact of a re-INVITE, an UPDATE or their 2xx. */
 export function refreshTarget(
   dialog: Dialog,
   message: SipMessage,

@@ -1,22 +1,22 @@
 /**
- * Requests in dialogs that wait for their application to adopt them. After a takeover, or a restart of the
- * application, the connection that has the right tags is there some time before it knows the calls; what it does not
- * know drachtio-srf answers 481 by itself, with which the phone ends the call.
+ * Holds in-dialog requests until an application adopts the dialog. After a takeover or an application restart, a
+ * connection with the right tags exists before the application knows its calls. drachtio-srf responds 481 to requests
+ * in unknown dialogs, which makes the phone hang up.
  *
- * Only applications that stored a payload with the dialog are waited for: who adopts calls does that (docs), all
- * others get the request at once.
+ * Requests are held only if the application stored a payload with the dialog, as the documentation requires of
+ * applications that adopt calls. All others receive requests immediately.
  */
 import type { Dialog } from '../../dialog/dialog.js';
 import { Deadline } from '../../transaction/deadline.js';
 import type { EngineContext } from '../engine-context.js';
 import type { ServerRequest } from '../uas/server-request.js';
 
-/** More than these in one dialog is a flood. */
+/** More held requests than this in one dialog are treated as a flood. */
 const REQUESTS_MAX = 16;
 
 interface Held {
   readonly request: ServerRequest;
-  /** Gives it to the application. */
+  /** Delivers the request to the application. */
   readonly give: () => void;
 }
 
@@ -25,18 +25,18 @@ export class AdoptionQueue {
   readonly #onGivenUp: (request: ServerRequest, dialog: Dialog) => void;
   readonly #held = new Map<Dialog, readonly Held[]>();
 
-  /** @param onGivenUp it has to be answered: nobody adopted the dialog in time */
+  /** @param onGivenUp Called if the dialog is not adopted in time. It must respond to the request. */
   constructor(context: EngineContext, onGivenUp: (request: ServerRequest, dialog: Dialog) => void) {
     this.#context = context;
     this.#onGivenUp = onGivenUp;
   }
 
-  /** Whether an application that can adopt the dialog has not done so. */
+  /** Checks whether the dialog is still waiting to be adopted. */
   isAwaited({ id, payload, isOver }: Dialog): boolean {
     return payload !== '' && !isOver && !this.#context.router.isHandled(id);
   }
 
-  /** Until `release`, for `pendingInviteMs` at most. */
+  /** Holds a request until `release`, for at most `pendingInviteMs`. */
   hold(request: ServerRequest, dialog: Dialog, give: () => void): void {
     const others = this.#held.get(dialog) ?? [];
     if (others.length >= REQUESTS_MAX) {
@@ -52,7 +52,7 @@ export class AdoptionQueue {
     request.deadline = wheel.schedule(settings.pendingInviteMs, onDue);
   }
 
-  /** Its application has the dialog: it gets what waits, in the order it came. */
+  /** Delivers the held requests in arrival order once the dialog has been adopted. */
   release(dialog: Dialog): void {
     const held = this.#held.get(dialog) ?? [];
     this.#held.delete(dialog);
@@ -62,7 +62,7 @@ export class AdoptionQueue {
     }
   }
 
-  /** It has its answer: it was given up, cancelled, or nobody waits for it any more. */
+  /** Removes a request that no longer needs delivery because it timed out, was cancelled or was abandoned. */
   forget(request: ServerRequest): void {
     const { dialog } = request;
     if (dialog === undefined || !this.#held.has(dialog)) return;

@@ -1,8 +1,8 @@
-/** What an application is told of a dialog it adopts: enough to make its own object of it again. */
+/** Describes a dialog to the adopting application, which rebuilds its own dialog object from it. */
 import type { Dialog } from '../../dialog/dialog.js';
 import { fromWireText } from '../../message/wire-text.js';
 
-/** The answer to `adopt|<dialog id>`, as JSON. Texts are Unicode. */
+/** The JSON reply to `adopt|<dialog id>`. Strings are Unicode. */
 export interface AdoptedDialog {
   readonly id: string;
   readonly kind: 'INVITE' | 'SUBSCRIBE';
@@ -16,10 +16,10 @@ export interface AdoptedDialog {
 }
 
 export interface AdoptedParty {
-  /** Value of From or To without its tag. */
+  /** The From or To value without its tag. */
   readonly party: string;
   readonly tag: string;
-  /** Value of Contact. */
+  /** The Contact value. */
   readonly contact: string;
   readonly sdp: string;
 }

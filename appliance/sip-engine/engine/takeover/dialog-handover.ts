@@ -1,7 +1,7 @@
 /**
- * One dialog goes to another service address, of this node or of the partner: whoever was consulted comes into the call
- * that the address has. The other side hears of it with the next request that shows a Contact, which is a target refresh
- * (RFC 3261 12.2); until then its requests come to where the dialog was.
+ * Moves one dialog to another service address on this node or the partner, so that a consulted party can join a call
+ * that belongs to that address. The peer learns of the move from the next request with a Contact, which is a target
+ * refresh (RFC 3261 12.2). Until then its requests arrive at the old address.
  */
 import { resumeDialog, type Dialog } from '../../dialog/dialog.js';
 import { parseDialogSnapshot, writeDialogSnapshot } from '../../dialog/dialog-snapshot.js';
@@ -21,16 +21,17 @@ export class DialogHandover {
     this.#keeper = keeper;
   }
 
-  /** @returns what `take` needs; undefined: nobody has acknowledged it yet, or it is over */
+  /** @returns The record to pass to `take`, or undefined if the dialog is not yet acknowledged or has ended. */
   read(dialog: Dialog): string | undefined {
     if (dialog.state !== 'confirmed') return undefined;
     return writeDialogSnapshot(dialog, this.#context.publisher.generationOf(dialog.addressId), undefined);
   }
 
   /**
-   * @param record what `read` gave, here or at the partner
-   * @returns undefined: there is no such address here
-   * @throws TypeError or SyntaxError for what is no record
+   * Installs a dialog under the given service address.
+   * @param record The result of `read` on this node or the partner.
+   * @returns The dialog, or undefined if this engine has no such address.
+   * @throws TypeError or SyntaxError if the record is invalid.
    */
   take(record: string, addressId: string, application: EngineApplication): Dialog | undefined {
     const { dialog: fields } = parseDialogSnapshot(record);

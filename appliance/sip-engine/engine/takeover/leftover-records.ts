@@ -3,11 +3,12 @@ import { dialogKey } from '../../continuity/snapshot-publisher.js';
 import type { EngineContext } from '../engine-context.js';
 
 /**
- * Removes records of calls that this engine does not have, from its own store. The engine before it may have been dead when the address
- * went to the partner: what it had written would ring again at the next takeover, for callers who have hung up long ago.
- * @param records that stood there before this engine went on with all that it could
+ * Deletes records from this engine's own store for calls that it does not have. The previous engine may have been down
+ * when the address moved to the partner, and its leftover records would make abandoned calls ring again at the next
+ * takeover.
+ * @param records The records in the store before this engine resumed what it could.
  */
-export function clearLeftRecords(
+export function clearStaleRecords(
   { dialogs, bindings, layer, publisher }: EngineContext,
   addressId: string,
   records: readonly StoredRecord[],

@@ -1,7 +1,6 @@
 /**
- * Goes on with the calls of a service address that has come to this node (continuity.md rules 2, 11; facts: resume
- * rules). The records are read at once, everything is made of them in one go, and only what has to be sent is spread
- * over time: phones drop what comes in one burst.
+ * Takes over the calls of a service address that has moved to this node (continuity.md rules 2, 11). All records are
+ * read together and restored in one step. Only the resulting messages are paced, because phones drop bursts.
  */
 import { isOperatingError } from '../../../../cluster/base/errors.js';
 import { sipErrors } from '../../errors.js';
@@ -22,7 +21,7 @@ import { ClientRequest } from '../uac/client-request.js';
 import type { ClientRequests } from '../uac/client-requests.js';
 import type { DialogKeeper } from '../dialogs/dialog-keeper.js';
 import type { EngineContext, ServerTx } from '../engine-context.js';
-import { clearLeftRecords } from './leftover-records.js';
+import { clearStaleRecords } from './leftover-records.js';
 import { parseOwnMessage } from '../message-access.js';
 import { ServerRequest } from '../uas/server-request.js';
 import type { ServerRequests } from '../uas/server-requests.js';
@@ -31,14 +30,17 @@ export interface TakeoverReport {
   readonly addressId: string;
   readonly generation: number;
   readonly dialogs: number;
-  /** INVITEs that are not answered: of others, of ours; and answers that wait for their ACK. */
+  /**
+   * Counts of unanswered incoming INVITEs, unanswered outgoing INVITEs, and (`finals`) final responses awaiting their
+   * ACK.
+   */
   readonly pendingServer: number;
   readonly pendingClient: number;
   readonly finals: number;
   readonly bindings: number;
-  /** Records that could not be read, or were behind the times. */
+  /** Records that were unreadable or stale. */
   readonly refused: number;
-  /** From the order to the end, and of that the reading. */
+  /** Total time since the takeover command, and (`readMs`) the part spent reading. */
   readonly tookMs: number;
   readonly readMs: number;
 }
@@ -51,14 +53,17 @@ export interface TakeoverOptions {
   readonly continuity: ContinuityPort | undefined;
 }
 
-/** 64 * T1: as long as a retransmission of something whose answer died may come. */
+/** 64 * T1: how long a request whose response was lost may still be retransmitted. */
 const EQUAL_SEQ_MS = 32_000;
-/** Of those that we refresh, spread over this time. */
+/** Session refreshes that are due from us are spread over this period. */
 const REFRESH_WITHIN_MS = 30_000;
 
-/** Call control says when the partner has what was let go (appliance/call-control/failover/takeover.ts, after 10 s at the latest), unless it has died. */
-const LEFT_MS_MAX = 12_000;
-const AGAIN_MS = 100;
+/**
+ * How long released calls are kept. Call control reports within 10 s that the partner has them (appliance/takeover.ts),
+ * unless it has crashed.
+ */
+const RELEASE_TIMEOUT_MS = 12_000;
+const RETRY_MS = 100;
 
 type Counts = Record<
   'dialogs' | 'pendingServer' | 'pendingClient' | 'finals' | 'bindings' | 'refused',
@@ -68,13 +73,13 @@ type Counts = Record<
 export class Takeover {
   readonly #options: TakeoverOptions;
   readonly #sender: PacedSender;
-  /** By address: the generation whose records could not be read yet. */
+  /** Per address, the generation whose records have not been read yet. */
   readonly #unread = new Map<string, number>();
-  /** When the partner got an address whose dialogs are still here. */
-  readonly #left = new Map<string, number>();
-  /** When an address was last seen not to be here: whoever has called since is new. */
-  readonly #awayWallMs = new Map<string, number>();
-  /** Of an address that has been here ever since. */
+  /** Per address, when it moved to the partner while its dialogs are still here. */
+  readonly #releasedAt = new Map<string, number>();
+  /** Per address, when it was last seen absent from this node. Calls after that time are new. */
+  readonly #lastAbsentWallMs = new Map<string, number>();
+  /** Cut-off time for an address that has been here since start-up. */
   readonly #startedWallMs: number;
 
   constructor(options: TakeoverOptions) {
@@ -90,29 +95,31 @@ export class Takeover {
   }
 
   /**
-   * From this node's own store after this process has died. One that hangs, or starts anew itself, is asked until it answers:
-   * nobody else knows of these calls. What has begun meanwhile stays as it is.
-   * @throws SIP_STALE_GENERATION, SIP_NO_CONTINUITY; the store's error when the address has gone
+   * Restores calls from this node's own store after a restart. A store that is stalled or restarting is retried until
+   * it responds, because it is the only source of these calls. Calls that started in the meantime are unaffected.
+   * @throws SIP_STALE_GENERATION, SIP_NO_CONTINUITY, or the store's error once the address has moved away.
    */
   async resume(addressId: string): Promise<TakeoverReport> {
     const { publisher, identities, clock, log } = this.#options.context;
     const generation = publisher.generationOf(addressId);
-    for (let isTold = false; ; isTold = true) {
+    for (let isLogged = false; ; isLogged = true) {
       try {
         return await this.run(addressId, generation, 'own');
       } catch (err) {
-        const mayAnswer = isOperatingError(err) && err.retryable && identities.holdsHome(addressId);
-        if (!mayAnswer) throw err;
-        if (!isTold) log.warn({ err, addressId }, 'what was there before cannot be read yet');
-        await clock.sleep(AGAIN_MS);
+        const shouldRetry = isOperatingError(err) && err.retryable && identities.holdsAddressId(addressId);
+        if (!shouldRetry) throw err;
+        if (!isLogged) log.warn({ err, addressId }, 'what was there before cannot be read yet');
+        await clock.sleep(RETRY_MS);
       }
     }
   }
 
   /**
-   * From the partner under a new generation, or from this node's own store after this process has died. untakingPartner: it
-   * had the address for a moment and died before it had taken over what is still here.
-   * @throws SIP_STALE_GENERATION, SIP_NO_CONTINUITY, or the store's error when it cannot be read
+   * Imports the records of an address.
+   * @param from `partner`: from the partner, under a new generation. `own`: from this node's store after a restart.
+   *   `untakingPartner`: the partner held the address briefly and failed before taking over the calls that are still
+   *   here.
+   * @throws SIP_STALE_GENERATION, SIP_NO_CONTINUITY, or the store's error if it cannot be read.
    */
   async run(
     addressId: string,
@@ -121,10 +128,10 @@ export class Takeover {
   ): Promise<TakeoverReport> {
     const { context, continuity, servers } = this.#options;
     const known = context.publisher.generationOf(addressId);
-    const isAgain = this.#unread.get(addressId) === generation;
-    // Asked twice, the second time would end what goes on since the first.
-    const isStale = from !== 'own' && generation <= known && !isAgain;
-    if (isStale || (!isAgain && !context.publisher.raiseGeneration(addressId, generation))) {
+    const isRetry = this.#unread.get(addressId) === generation;
+    // Reject a repeated takeover, which would end the calls running since the first one.
+    const isStale = from !== 'own' && generation <= known && !isRetry;
+    if (isStale || (!isRetry && !context.publisher.raiseGeneration(addressId, generation))) {
       throw sipErrors.SIP_STALE_GENERATION({ addressId, generation, known });
     }
     this.#unread.set(addressId, generation);
@@ -132,24 +139,24 @@ export class Takeover {
     const startMs = context.clock.monotonicMs();
     servers.beginImport();
     let isRead = false;
-    // Before the partner's calls are written there, too: it is little.
-    const left = from === 'partner' ? this.#readLeft(continuity, addressId) : undefined;
+    // Read our own store now, while it is small, before the partner's calls are written to it.
+    const left = from === 'partner' ? this.#readLeftovers(continuity, addressId) : undefined;
     try {
       const records = await (from === 'own'
         ? continuity.readOwn(addressId)
         : continuity.readPartner(addressId));
-      // Asked again while the first was still reading.
+      // The takeover was requested again while this one was reading.
       if (this.#unread.get(addressId) !== generation)
         throw sipErrors.SIP_STALE_GENERATION({ addressId, generation, known: generation });
       this.#unread.delete(addressId);
       isRead = true;
       const readMs = context.clock.monotonicMs() - startMs;
       if (from === 'partner') this.#forgetStale(addressId);
-      else if (from === 'untakingPartner') this.#keepLeft(addressId);
+      else if (from === 'untakingPartner') this.#keepReleased(addressId);
       const counts = this.#importAll(records);
-      if (from === 'own') clearLeftRecords(context, addressId, records);
+      if (from === 'own') clearStaleRecords(context, addressId, records);
       void left?.then((before) => {
-        clearLeftRecords(context, addressId, before);
+        clearStaleRecords(context, addressId, before);
       });
       const tookMs = context.clock.monotonicMs() - startMs;
       return { addressId, generation, ...counts, tookMs, readMs };
@@ -158,66 +165,70 @@ export class Takeover {
     }
   }
 
-  /** The order to take over may come seconds after an address, and the one to let go seconds after it went, or never. */
-  lookForAddresses(): void {
+  /**
+   * Records which addresses are absent. The takeover command may come seconds after an address arrives, and the release
+   * command seconds after it leaves, or never.
+   */
+  pollAddresses(): void {
     const { identities, clock } = this.#options.context;
     for (const addressId of identities.addressIds)
-      if (!identities.holdsHome(addressId)) this.#awayWallMs.set(addressId, clock.wallMs());
+      if (!identities.holdsAddressId(addressId)) this.#lastAbsentWallMs.set(addressId, clock.wallMs());
   }
 
   /**
-   * The partner has the address in this generation: what this node still has of its calls is kept until the partner has taken
-   * them over (forgetLeft), and nobody is told.
-   * @returns false: it is here again, in a later generation
+   * Releases an address that moved to the partner in the given generation. Its calls are kept, without notifying any
+   * party, until the partner has taken them over (`forgetReleased`).
+   * @returns false if the address has already returned in a later generation.
    */
-  letGo(addressId: string, generation: number): boolean {
+  release(addressId: string, generation: number): boolean {
     const { publisher, clock, wheel } = this.#options.context;
     if (publisher.generationOf(addressId) >= generation) return false;
     const leftWallMs = clock.wallMs();
-    this.#left.set(addressId, leftWallMs);
-    this.#options.servers.leaveWaiting(addressId);
+    this.#releasedAt.set(addressId, leftWallMs);
+    this.#options.servers.stopPendingTimers(addressId);
     const onDue = new Deadline(() => {
-      if (this.#left.get(addressId) === leftWallMs) this.#forgetStale(addressId);
+      if (this.#releasedAt.get(addressId) === leftWallMs) this.#forgetStale(addressId);
     });
-    wheel.schedule(LEFT_MS_MAX, onDue);
+    wheel.schedule(RELEASE_TIMEOUT_MS, onDue);
     return true;
   }
 
-  /** The partner has taken over what was let go in this generation. */
-  forgetLeft(addressId: string, generation: number): void {
+  /** Drops the calls released in this generation once the partner has taken them over. */
+  forgetReleased(addressId: string, generation: number): void {
     const isHere = this.#options.context.publisher.generationOf(addressId) >= generation;
-    if (!isHere && this.#left.has(addressId)) this.#forgetStale(addressId);
+    if (!isHere && this.#releasedAt.has(addressId)) this.#forgetStale(addressId);
   }
 
   /**
-   * What this node had of the address before the partner had it: the partner's records are newer, and what is not among
-   * them has ended there. Whoever has called since the address came back is new.
+   * Drops the state from before the partner held the address. The partner's records are newer, and calls missing from
+   * them have ended there. Calls that started after the address returned are kept.
    */
   #forgetStale(addressId: string): void {
     const { context, keeper, servers, clients } = this.#options;
-    const leftWallMs = this.#awayWallMs.get(addressId) ?? this.#left.get(addressId) ?? this.#startedWallMs;
-    this.#left.delete(addressId);
+    const leftWallMs =
+      this.#lastAbsentWallMs.get(addressId) ?? this.#releasedAt.get(addressId) ?? this.#startedWallMs;
+    this.#releasedAt.delete(addressId);
     for (const dialog of [...context.dialogs])
       if (dialog.addressId === addressId && dialog.createdWallMs <= leftWallMs) keeper.end(dialog);
     servers.forgetWaiting(addressId, leftWallMs);
     clients.forgetRinging(addressId, leftWallMs);
   }
 
-  /** What was let go and nobody has taken goes on here, for whichever application asks for it. */
-  #keepLeft(addressId: string): void {
+  /** Keeps released calls that the partner never took over, as orphans that any application can adopt. */
+  #keepReleased(addressId: string): void {
     const { context, keeper, servers } = this.#options;
-    const leftWallMs = this.#left.get(addressId) ?? 0;
-    this.#left.delete(addressId);
+    const leftWallMs = this.#releasedAt.get(addressId) ?? 0;
+    this.#releasedAt.delete(addressId);
     for (const dialog of context.dialogs) {
       if (dialog.addressId !== addressId || dialog.createdWallMs > leftWallMs) continue;
       context.router.restoreDialog(dialog.id, dialog.appTags);
       keeper.publish(dialog);
     }
-    servers.offerLeft(addressId);
+    servers.reofferPending(addressId);
   }
 
-  /** Nobody waits for it: what cannot be read now is removed after the next takeover. */
-  async #readLeft(continuity: ContinuityPort, addressId: string): Promise<readonly StoredRecord[]> {
+  /** Reads the leftover records in the background. If that fails, they are removed after the next takeover. */
+  async #readLeftovers(continuity: ContinuityPort, addressId: string): Promise<readonly StoredRecord[]> {
     try {
       return await continuity.readOwn(addressId);
     } catch (err) {
@@ -239,7 +250,7 @@ export class Takeover {
       refused: 0,
     };
     const successes = new Map<string, Dialog>();
-    // Dialogs first: an INVITE belongs to one, or was answered by it.
+    // Import dialogs first, because INVITE records refer to them.
     for (const kind of ['d/', 't/', 'b/']) {
       for (const { key, record } of records) {
         if (!key.startsWith(kind)) continue;
@@ -250,7 +261,7 @@ export class Takeover {
     return counts;
   }
 
-  /** One record that cannot be read costs that record alone. */
+  /** Imports one record. An unreadable record does not affect the others. */
   #importOne(kind: string, record: string, successes: Map<string, Dialog>): keyof Counts {
     try {
       if (kind === 'd/') return this.#importDialog(record, successes);
@@ -280,8 +291,8 @@ export class Takeover {
   }
 
   /**
-   * RFC 4028, after a pause in which nobody refreshed: soon where we do it. A peer that does has the whole interval again: what is
-   * written down is by the clock of a node that is gone.
+   * Resumes the session timer (RFC 4028). If we are the refresher, refresh soon. Otherwise give the peer a full
+   * interval, because the stored deadline is based on the failed node's clock.
    */
   #resumeSession(dialog: Dialog): void {
     const { sessionTimer } = dialog;
@@ -295,7 +306,7 @@ export class Takeover {
     this.#options.keeper.setSessionTimer(dialog, { ...sessionTimer, deadlineWallMs });
   }
 
-  /** The ACK has not come: the 2xx is sent once more, and again as usual. */
+  /** Resends an unacknowledged 2xx and restarts its retransmissions. */
   #resumeSuccess(dialog: Dialog, success: UnacknowledgedSuccess): void {
     const { context, keeper } = this.#options;
     const bytes = loadMessage(success.bytes);
@@ -374,7 +385,7 @@ export class Takeover {
     return request;
   }
 
-  /** The partner answered it: it must not ring again when the caller repeats it. */
+  /** Restores an INVITE that the partner already answered, so that a retransmission does not ring again. */
   #importFinal(snapshot: InviteSnapshot, flow: SipFlow, dialog: Dialog | undefined): keyof Counts {
     const { context, keeper } = this.#options;
     const record = parseTransactionRecord(snapshot.record);
@@ -394,10 +405,14 @@ export class Takeover {
     return context.layer.restore(final, flow).kind === 'restored' ? 'finals' : 'refused';
   }
 
-  /** An INVITE of ours: whoever adopts its early dialog gets the answer; nobody shall ring for nobody. */
+  /**
+   * Restores an outgoing INVITE. The application that adopts its early dialog gets the response; if none does, the
+   * INVITE is cancelled.
+   */
   #importClient(snapshot: InviteSnapshot, record: PendingInviteClientRecord, flow: SipFlow): keyof Counts {
     const { context, clients } = this.#options;
-    // Within a dialog, from a partner of an earlier release: its 2xx would be taken for a new call, and that be ended.
+    // Skip re-INVITEs written by an older release: their 2xx would be mistaken for a new call, which would then be
+    // ended.
     if (parseOwnMessage(loadMessage(record.request)).to.tag !== undefined) return 'refused';
     const restored = context.layer.restore(record, flow);
     if (restored.kind === 'refused' || restored.request === undefined) return 'refused';
@@ -431,8 +446,8 @@ export class Takeover {
     const { context } = this.#options;
     const { contact, expiresWallMs, instance, regId, user } = snapshot;
     const flow = parseFlow(snapshot.flow);
-    const isRight = typeof contact === 'string' && Number.isFinite(expiresWallMs);
-    if (!isRight || expiresWallMs <= context.clock.wallMs()) return 'refused';
+    const isValid = typeof contact === 'string' && Number.isFinite(expiresWallMs);
+    if (!isValid || expiresWallMs <= context.clock.wallMs()) return 'refused';
     const { addressId } = context.identities.of(flow);
     const device = {
       ...(typeof instance === 'string' ? { instance } : {}),
@@ -440,7 +455,7 @@ export class Takeover {
       ...(typeof user === 'string' ? { user } : {}),
     };
     const binding = { contact, addressId, flow, expiresWallMs, ...device };
-    // A phone may have registered anew before its calls were here: that way is open, this one has died with its node.
+    // The phone may have re-registered before the import. Keep that live flow; the stored one was lost with its node.
     const isOpen = context.bindings
       .findAll(contact)
       .some((known) => known.addressId === addressId && context.routes.isAlive(known.flow));

@@ -1,4 +1,6 @@
-/** Requests of ours: what RFC 3261 8.1.1 and 12.2.1.1 prescribe, and what the application adds. */
+/**
+ * Builds outgoing requests from the headers required by RFC 3261 8.1.1 and 12.2.1.1 and those added by the application.
+ */
 import { MessageBuilder } from '../../message/message-builder.js';
 import type { ApplicationHeader } from '../application-message.js';
 import { addGiven, addUnlessGiven, withBody } from '../header-rules.js';
@@ -7,15 +9,15 @@ export interface RequestPlan {
   readonly method: string;
   readonly requestUri: string;
   readonly routes: readonly string[];
-  /** With tags. */
+  /** From and To include their tags. */
   readonly from: string;
   readonly to: string;
   readonly callId: string;
   readonly cseq: number;
-  /** Of the application; those of its identity above are not taken from here. */
+  /** The application's headers. Any From, To, Call-ID or CSeq among them is ignored in favour of the fields above. */
   readonly headers: readonly ApplicationHeader[];
   readonly body: Buffer;
-  /** Value of Contact, unless the application gave one. */
+  /** The Contact to use if the application supplies none. */
   readonly contact?: string | undefined;
   readonly userAgent?: string | undefined;
 }

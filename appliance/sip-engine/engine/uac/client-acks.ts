@@ -1,4 +1,7 @@
-/** ACKs for the 2xx that INVITEs of ours get (RFC 3261 13.2.2.4): the application's, and where it is gone our own. */
+/**
+ * Sends the ACK for a 2xx to an outgoing INVITE (RFC 3261 13.2.2.4), on the application's command or automatically if
+ * it has disconnected.
+ */
 import { writeNok, writeRequestEcho, type AnswerIds } from '../../control/control-reply.js';
 import { CONTROL_TEXTS } from '../../control/control-texts.js';
 import type { Dialog } from '../../dialog/dialog.js';
@@ -21,8 +24,11 @@ export interface ClientParts {
 
 const NO_BODY = Buffer.alloc(0);
 
-/** The answer to an offer of the peer may stand in an ACK or a PRACK (RFC 3261 13.2.1, RFC 3262 5). */
-export function learnOurs(
+/**
+ * Records the local SDP from an ACK or PRACK, which may carry the answer to the peer's offer (RFC 3261 13.2.1, RFC 3262
+ * 5).
+ */
+export function recordLocalSdp(
   dialog: Dialog,
   { headers, body }: Pick<ApplicationMessage, 'headers' | 'body'>,
 ): void {
@@ -65,14 +71,14 @@ export class ClientAcks {
     });
   }
 
-  /** ACK for a 2xx that no application answers for (RFC 3261 13.2.2.4). */
+  /** Sends the ACK for a 2xx that no application will acknowledge (RFC 3261 13.2.2.4). */
   acknowledgeOwn(dialog: Dialog, seq: number): void {
     this.#parts.routes.withFlow(dialog, (flow) => {
       if (flow !== undefined) this.#sendOn(dialog, seq, flow, [], NO_BODY);
     });
   }
 
-  /** The 2xx came again: its ACK was lost. */
+  /** Resends the ACK in response to a retransmitted 2xx. */
   repeat(dialog: Dialog, seq: number): void {
     const { lastAck } = dialog.underWay;
     if (lastAck?.seq === seq) this.#sendBytes(lastAck.bytes, lastAck.flow);
@@ -95,7 +101,7 @@ export class ClientAcks {
     dialog.underWay.acknowledge();
     dialog.underWay.lastAck = { seq, bytes, flow };
     if (dialog.state === 'confirmedNoAck') dialog.state = 'confirmed';
-    learnOurs(dialog, { headers, body });
+    recordLocalSdp(dialog, { headers, body });
     this.#sendBytes(bytes, flow);
     keeper.publish(dialog);
     return bytes;

@@ -1,21 +1,21 @@
-/** A request that we sent, for an application or for the engine itself, until its transaction is forgotten. */
+/** An outgoing request, sent for an application or by the engine itself. It lives until its transaction terminates. */
 import type { Dialog } from '../../dialog/dialog.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import type { RequestPlan } from './build-request.js';
 import type { ClientTx } from '../engine-context.js';
 
-/** Told of the outcome of a request that the engine sent on its own account. */
-export type OwnRequestWatcher = (status: number, response: SipMessage | undefined) => void;
+/** Receives the outcome of a request that the engine originated. */
+export type OwnRequestCallback = (status: number, response: SipMessage | undefined) => void;
 
 export interface ClientRequestOptions {
-  /** How applications name it. */
+  /** The ID that applications use. */
   readonly id: string;
   readonly plan: RequestPlan;
   readonly localTag: string;
   readonly addressId: string;
   readonly dialog: Dialog | undefined;
-  readonly watcher?: OwnRequestWatcher | undefined;
+  readonly watcher?: OwnRequestCallback | undefined;
 }
 
 export class ClientRequest {
@@ -23,32 +23,41 @@ export class ClientRequest {
   readonly plan: RequestPlan;
   readonly localTag: string;
   readonly addressId: string;
-  /** The dialog it was sent in; undefined for one that is to make a dialog, or needs none. */
+  /** The dialog it is sent in. Undefined for a dialog-creating or out-of-dialog request. */
   readonly dialog: Dialog | undefined;
-  readonly watcher: OwnRequestWatcher | undefined;
+  readonly watcher: OwnRequestCallback | undefined;
   tx: ClientTx | undefined;
-  /** Where it was sent. */
+  /** The flow it was sent on. */
   flow: SipFlow | undefined;
-  /** As sent. */
+  /** The message as sent. */
   message: SipMessage | undefined;
-  /** Where to send it when its way is closed: UDP for what was too long for it (RFC 3261 18.1.1), or the Contact. */
+  /**
+   * Flow to try if the connection fails: UDP for a request that was moved to TCP because of its size (RFC 3261 18.1.1),
+   * or the Contact.
+   */
   fallback: SipFlow | undefined;
-  /** To the other addresses of the name it goes to, for when this one is silent or cannot serve (RFC 3263 4.3). */
+  /**
+   * Flows to the target's remaining addresses, tried if the current one does not respond or is unavailable (RFC 3263
+   * 4.3).
+   */
   others: readonly SipFlow[] = [];
   startedWallMs = 0;
-  /** By remote tag: the dialogs that provisional responses have made, and the RSeq that each has seen last. */
+  /** The early dialogs created by provisional responses, and the last RSeq of each, keyed by remote tag. */
   readonly early = new Map<string, Dialog>();
   readonly lastRSeq = new Map<string, number>();
-  /** The dialog that the first 2xx has confirmed. */
+  /** The dialog confirmed by the first 2xx. */
   answered: Dialog | undefined;
   isCancelled = false;
-  /** Nobody wants the answer any more: the application is gone. */
+  /** The response is no longer wanted, for example because the application has disconnected. */
   isAbandoned = false;
-  /** Some response has come to what was sent last: it arrived. */
+  /** The latest attempt has received a response, so it reached the peer. */
   isHeard = false;
-  /** A final response, or an internal one, has been told. */
+  /** A final response, received or locally generated, has been reported. */
   isFinished = false;
-  /** While the first sending goes on: what fails meanwhile is told after the application knows of the request. */
+  /**
+   * True during the initial send. A failure in that time is reported only after the application has been told the
+   * transaction ID.
+   */
   isStarting = false;
   startFailure: 'transport' | undefined;
 
@@ -69,7 +78,7 @@ export class ClientRequest {
     return this.plan.method === 'INVITE';
   }
 
-  /** Its 2xx makes a dialog. */
+  /** True if a 2xx to this request creates a dialog. */
   get formsDialog(): boolean {
     const { method } = this.plan;
     return this.dialog === undefined && (method === 'INVITE' || method === 'SUBSCRIBE');

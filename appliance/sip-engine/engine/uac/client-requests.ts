@@ -1,6 +1,6 @@
 /**
- * Requests that applications send: new ones, those in dialogs, CANCEL; and every request of ours while its transaction
- * lives. What comes back is dealt with in client-responses.ts.
+ * Sends applications' requests (out-of-dialog, in-dialog and CANCEL) and tracks every outgoing request while its
+ * transaction exists. Responses are handled in client-responses.ts.
  */
 import type { SipCancelCommand, SipInDialogCommand, SipNewCommand } from '../../control/control-command.js';
 import { writeNok, writeRequestEcho, type AnswerIds } from '../../control/control-reply.js';
@@ -17,7 +17,7 @@ import {
 } from '../application-message.js';
 import { buildRequest } from './build-request.js';
 import { findInDialogProblem, findNewProblem } from '../check-application-message.js';
-import { learnOurs, type ClientAcks, type ClientParts } from './client-acks.js';
+import { recordLocalSdp, type ClientAcks, type ClientParts } from './client-acks.js';
 import { ClientRequest } from './client-request.js';
 import type { DialogKeeper } from '../dialogs/dialog-keeper.js';
 import type { DialogRoutes } from '../dialogs/dialog-routes.js';
@@ -27,10 +27,11 @@ import { makeCancel, parseOwnMessage } from '../message-access.js';
 import { cseqNumberOf, timerHeaders, type RequestPlanner } from './request-planner.js';
 
 /**
- * In T1. Whoever is there says 100 within 200 ms (RFC 3261 17.2.1), and call control gives up a silent trunk that has a
- * backup after 3 s: the second address has to be tried before.
+ * Time to wait for any response before trying the next address, in multiples of T1. A live server sends 100 within 200
+ * ms (RFC 3261 17.2.1). Call control abandons an unresponsive trunk that has a backup after 3 s, so the second address
+ * must be tried before then.
  */
-const FIRST_WORD = 3;
+const FIRST_RESPONSE_TIMEOUT_T1 = 3;
 
 export interface ClientRequestsParts extends ClientParts {
   readonly acks: ClientAcks;
@@ -44,7 +45,10 @@ export class ClientRequests {
   readonly #acks: ClientAcks;
   readonly #byId = new Map<string, ClientRequest>();
   readonly #byTx = new Map<ClientTx, ClientRequest>();
-  /** The one whose transaction is being made: the layer may call back before it hands it over. */
+  /**
+   * The request whose transaction is being created. The transaction layer may call back before it returns the
+   * transaction.
+   */
   #starting: ClientRequest | undefined;
   #onInternalFailure: ((request: ClientRequest, status: 408 | 491 | 503, reason: string) => void) | undefined;
 
@@ -56,7 +60,7 @@ export class ClientRequests {
     this.#acks = parts.acks;
   }
 
-  /** @param onInternalFailure tells an application of a response that never came (client-responses.ts) */
+  /** @param onInternalFailure Reports a locally generated failure response to the application (client-responses.ts). */
   connect(
     onInternalFailure: (request: ClientRequest, status: 408 | 491 | 503, reason: string) => void,
   ): void {
@@ -71,13 +75,13 @@ export class ClientRequests {
     return this.#byTx.get(tx) ?? this.#starting;
   }
 
-  /** It went to an address that was silent, and its request has gone on to the next one. */
+  /** Checks whether the transaction was superseded because its request moved on to another address. */
   isLeft(tx: ClientTx): boolean {
     const request = this.#byTx.get(tx);
     return request !== undefined && request.tx !== tx;
   }
 
-  /** The SUBSCRIBE of ours, not answered yet, that a NOTIFY belongs to (RFC 6665 4.4.1). */
+  /** Finds the pending outgoing SUBSCRIBE that a NOTIFY belongs to (RFC 6665 4.4.1). */
   findSubscribe(notify: SipMessage): ClientRequest | undefined {
     for (const request of this.#byTx.values()) {
       const { method, dialog, isFinished, localTag, message } = request;
@@ -88,7 +92,7 @@ export class ClientRequests {
     return undefined;
   }
 
-  /** Of a restored transaction. */
+  /** Tracks the request of a restored transaction. */
   adopt(request: ClientRequest, tx: ClientTx): void {
     request.tx = tx;
     request.startedWallMs = this.#context.clock.wallMs();
@@ -97,7 +101,10 @@ export class ClientRequests {
     this.publishInvite(request);
   }
 
-  /** The partner has the address, and what rang from here: it gets the answers, and nobody is cancelled. */
+  /**
+   * Drops the pending outgoing INVITEs of an address that moved to the partner. They are not cancelled: the partner
+   * receives their responses.
+   */
   forgetRinging(addressId: string, leftWallMs: number): void {
     for (const [tx, request] of [...this.#byTx]) {
       const isLeft = request.addressId === addressId && request.startedWallMs <= leftWallMs;
@@ -105,7 +112,7 @@ export class ClientRequests {
     }
   }
 
-  /** Requests whose answers an application waits for. */
+  /** Returns the IDs of the unfinished requests that an application owns. */
   ownedBy(applicationId: string): readonly string[] {
     const { router } = this.#context;
     return [...this.#byId.values()]
@@ -113,7 +120,7 @@ export class ClientRequests {
       .map(({ id }) => id);
   }
 
-  /** Whoever adopts an early dialog of ours gets the answer to its INVITE. */
+  /** Routes the response to a pending INVITE to the application that adopted its early dialog. */
   adoptPending(dialog: Dialog, application: EngineApplication): void {
     const request = this.#findPending(dialog);
     if (request === undefined) return;
@@ -126,18 +133,19 @@ export class ClientRequests {
     this.#byTx.delete(tx);
     if (request === undefined) return;
     if (request.isInvite) this.#context.publisher.removeInvite(request.addressId, tx.key);
-    // A request that went on over another transport has another transaction by now.
+    // A request that was retried on another flow has a new transaction by now.
     if (request.tx !== tx) return;
     this.#byId.delete(request.id);
     this.#context.router.closeTransaction(request.id);
   }
 
-  /** A request outside of dialogs (facts: `sip||` and a text). */
+  /** Sends an out-of-dialog request (the `sip` command without a transaction or dialog ID). */
   sendNew(application: EngineApplication, command: SipNewCommand): void {
     const message = parseApplicationMessage(command.text);
     const ids = this.#ids(application, command.id);
     if (message.method === 'ACK') {
-      // Of a refusal: drachtio-srf sends one for every final response; the transaction layer did it (17.1.1.3).
+      // drachtio-srf sends an ACK for every final response. For a non-2xx, the transaction layer has already sent it
+      // (17.1.1.3).
       application.send(writeNok(ids, CONTROL_TEXTS.ackIsAutomatic));
       return;
     }
@@ -161,7 +169,7 @@ export class ClientRequests {
     else send(flows);
   }
 
-  /** A request inside a dialog; also ACK and PRACK. */
+  /** Sends an in-dialog request, including ACK and PRACK. */
   sendInDialog(application: EngineApplication, command: SipInDialogCommand): void {
     const message = parseApplicationMessage(command.text);
     const ids = this.#ids(application, command.id);
@@ -189,7 +197,8 @@ export class ClientRequests {
       return;
     }
     this.cancelWithin(dialog);
-    // Who picks up all the same must not wait for an ACK: whoever adopted the dialog has never seen its INVITE.
+    // If the callee still answers, the engine must send the ACK: an application that adopted the dialog never saw its
+    // INVITE.
     const pending = this.#findPending(dialog);
     if (pending !== undefined) pending.isAbandoned = true;
     this.#keeper.whenAcknowledged(dialog, send);
@@ -220,7 +229,10 @@ export class ClientRequests {
     application.send(writeRequestEcho(ids, { meta, transactionId: names.id(), sip: bytes }));
   }
 
-  /** The application that wanted the answers is gone: nobody shall be rung for nothing. */
+  /**
+   * Abandons a request whose application has disconnected. A pending initial INVITE is cancelled so that the callee
+   * stops ringing.
+   */
   abandon(transactionId: string): void {
     const request = this.#byId.get(transactionId);
     if (request === undefined) return;
@@ -230,7 +242,7 @@ export class ClientRequests {
     request.tx?.cancel();
   }
 
-  /** The answer of somebody whom we no longer want: the INVITE is given up (200 without To tag). */
+  /** Cancels an INVITE without involving the application, after an unusable response (a 200 without a To tag). */
   cancelQuietly(request: ClientRequest): void {
     request.isCancelled = true;
     request.tx?.cancel();
@@ -247,7 +259,10 @@ export class ClientRequests {
     for (const request of this.#byTx.values()) this.publishInvite(request);
   }
 
-  /** Goes on over its second way when the first is closed (see `fallback`). @returns whether it does */
+  /**
+   * Retries the request on its `fallback` flow or the next address after a connection failure.
+   * @returns Whether a retry was started.
+   */
   retryElsewhere(request: ClientRequest): boolean {
     const { fallback } = request;
     if (fallback === undefined) return this.tryNextAddress(request);
@@ -255,7 +270,7 @@ export class ClientRequests {
     return this.#startAgain(request, fallback);
   }
 
-  /** @returns whether there is one */
+  /** @returns Whether the request was resent to another address. */
   tryNextAddress(request: ClientRequest): boolean {
     const [next, ...others] = request.others;
     if (next === undefined) return false;
@@ -265,8 +280,9 @@ export class ClientRequests {
   }
 
   /**
-   * What was sent over a connection that is gone may never have arrived. Where nothing was heard it goes again; where there
-   * is no other way its application is told at once, and not after the 32 s of timer B or F (RFC 3261 17.1.4).
+   * Handles requests that were sent on a closed connection and may never have arrived. Those without any response are
+   * retried. If there is no alternative flow, the application is notified immediately instead of after the 32 s of
+   * timer B or F (RFC 3261 17.1.4).
    */
   onConnectionClosed(connectionId: number): void {
     for (const [tx, request] of [...this.#byTx]) {
@@ -277,7 +293,7 @@ export class ClientRequests {
     }
   }
 
-  /** The INVITE of ours that an early dialog belongs to. */
+  /** Finds the outgoing INVITE that an early dialog belongs to. */
   #findPending(dialog: Dialog): ClientRequest | undefined {
     if (dialog.state !== 'early' || dialog.role !== 'uac') return undefined;
     return [...this.#byId.values()].find((request) => request.early.get(dialog.remoteTag) === dialog);
@@ -331,22 +347,22 @@ export class ClientRequests {
     const { localTag, addressId } = dialog;
     const request = new ClientRequest({ id: names.id(), plan, localTag, addressId, dialog });
     this.#keeper.bind(dialog, application);
-    if (message.method === 'PRACK') learnOurs(dialog, message);
+    if (message.method === 'PRACK') recordLocalSdp(dialog, message);
     const hasGlare = message.method === 'INVITE' && this.#isInviteUnderWay(dialog);
     dialog.underWay.count(message.method, 1);
     request.fallback = this.#routes.findContactFlow(dialog, flow);
-    if (hasGlare) this.#refuseGlare(application, ids, request, flow);
+    if (hasGlare) this.#rejectGlare(application, ids, request, flow);
     else
       this.#sendFor(application, ids, request, this.#planner.chooseFlow(request, flow, dialog.remoteTarget));
   }
 
-  /** RFC 3261 14.1: no second INVITE while one is under way, whoever sent it. */
+  /** RFC 3261 14.1: a new INVITE is not allowed while one is in progress in either direction. */
   #isInviteUnderWay({ underWay }: Dialog): boolean {
     return underWay.outgoingInvites > 0 || underWay.incomingInvite !== undefined;
   }
 
-  /** Not sent; the application hears what the other side would have had to say. */
-  #refuseGlare(application: EngineApplication, ids: AnswerIds, request: ClientRequest, flow: SipFlow): void {
+  /** Gives the application the 491 that the peer would have sent, without sending the request. */
+  #rejectGlare(application: EngineApplication, ids: AnswerIds, request: ClientRequest, flow: SipFlow): void {
     const { router, clock } = this.#context;
     const bytes = buildRequest(request.plan, this.#planner.via(request, flow));
     request.flow = flow;
@@ -381,31 +397,34 @@ export class ClientRequests {
     return true;
   }
 
-  /** Nobody waits for the end of timer B while another address may answer. */
-  #expectWord(request: ClientRequest, tx: ClientTx): void {
+  /** Tries the next address if this one does not respond quickly, instead of waiting for timer B. */
+  #armAddressFailover(request: ClientRequest, tx: ClientTx): void {
     if (request.others.length === 0) return;
     const { wheel, settings } = this.#context;
     const onDue = new Deadline(() => {
-      if (request.tx === tx && !request.isHeard && this.tryNextAddress(request)) this.#leave(request, tx);
+      if (request.tx === tx && !request.isHeard && this.tryNextAddress(request))
+        this.#giveUpTransaction(request, tx);
     });
-    wheel.schedule(FIRST_WORD * settings.t1Ms, onDue);
+    wheel.schedule(FIRST_RESPONSE_TIMEOUT_T1 * settings.t1Ms, onDue);
   }
 
-  /** Whom it has reached all the same shall not ring. */
-  #leave({ isInvite, addressId }: ClientRequest, tx: ClientTx): void {
+  /**
+   * Gives up a superseded transaction. An INVITE is cancelled in case it did arrive, so that the callee stops ringing.
+   */
+  #giveUpTransaction({ isInvite, addressId }: ClientRequest, tx: ClientTx): void {
     if (isInvite) tx.cancel();
     else tx.abandon();
     this.#context.publisher.removeInvite(addressId, tx.key);
   }
 
-  /** What failed while it was sent is told now that its application knows of it. */
+  /** Reports a failure from the initial send, now that the application knows the request. */
   #finishStart(request: ClientRequest): void {
     request.isStarting = false;
     if (request.startFailure === undefined) return;
     if (!this.retryElsewhere(request)) this.#onInternalFailure?.(request, 503, 'Service Unavailable');
   }
 
-  /** @returns the bytes; undefined when there are too many transactions */
+  /** @returns The bytes sent, or undefined if the transaction limit is reached. */
   #start(request: ClientRequest, flow: SipFlow): Buffer | undefined {
     const bytes = buildRequest(request.plan, this.#planner.via(request, flow));
     const message = parseOwnMessage(bytes);
@@ -419,34 +438,40 @@ export class ClientRequests {
     const result = layer.sendRequest(message, bytes, flow);
     this.#starting = undefined;
     if (result.kind === 'refused') {
-      this.#giveBack(request);
+      this.#rollBack(request);
       return undefined;
     }
     request.tx = result.transaction;
     this.#byId.set(request.id, request);
     if (!result.transaction.isEnded) this.#byTx.set(result.transaction, request);
     this.publishInvite(request);
-    this.#expectWord(request, result.transaction);
+    this.#armAddressFailover(request, result.transaction);
     return bytes;
   }
 
-  /** One of the engine itself, of which no application hears. @returns undefined when there are too many transactions */
+  /**
+   * Starts a request that the engine originates and no application sees.
+   * @returns The bytes sent, or undefined if the transaction limit is reached.
+   */
   startOwn(request: ClientRequest, flow: SipFlow): Buffer | undefined {
     const bytes = this.#start(request, flow);
     if (bytes !== undefined) this.#finishStart(request);
     return bytes;
   }
 
-  /** It never began: nothing in its dialog may wait for it. One that goes on over UDP is told as failed instead. */
-  #giveBack(request: ClientRequest): void {
+  /**
+   * Rolls back a request that never started, so that its dialog does not wait for it. A retry over UDP is reported as
+   * failed instead.
+   */
+  #rollBack(request: ClientRequest): void {
     if (request.tx !== undefined) return;
     request.isFinished = true;
     request.dialog?.underWay.count(request.method, -1);
   }
 
   /**
-   * Writes an INVITE that rings for the partner, until it has its answer. One within a dialog is asked again by its
-   * application, with a higher number: the old one would be a second INVITE under way, or end the dialog.
+   * Replicates a pending initial INVITE to the partner until it is answered. Re-INVITEs are not replicated: the
+   * application resends them with a higher CSeq, and the old one would cause glare or end the dialog.
    */
   publishInvite(request: ClientRequest): void {
     const { publisher, layer, router } = this.#context;

@@ -1,6 +1,6 @@
 /**
- * What comes back to requests of ours: provisional and final responses, none at all, and 2xx that come again. Told
- * to the application that asked; where that is gone, the engine ends what it began.
+ * Handles the outcome of outgoing requests: provisional and final responses, timeouts and retransmitted 2xx. Results go
+ * to the application that sent the request. If it has disconnected, the engine ends the dialog itself.
  */
 import { writeDialogMessage, type WireMeta } from '../../control/control-reply.js';
 import type { Dialog } from '../../dialog/dialog.js';
@@ -26,16 +26,16 @@ import { parseOwnMessage } from '../message-access.js';
 import { Deadline } from '../../transaction/deadline.js';
 import { NotSentError } from '../../transport/transport-port.js';
 
-const NOBODY_THERE = {
+const NO_APPLICATION = {
   cause: 480,
   text: 'nobody is there any more',
   record: 'system-initiated-termination',
 } as const;
 
-/** The peer has given up long before, and says BYE where it still can (RFC 3261 13.3.1.4). */
+/** By this time the peer has given up and sent a BYE if it could (RFC 3261 13.3.1.4). */
 const NOT_ACKNOWLEDGED = { cause: 200, text: 'ACK timeout', record: 'ack-timeout' } as const;
 
-/** A phrase of ours: an application that knows it can tell a bad certificate from a server that is away. */
+/** Custom reason phrase that lets an application distinguish an untrusted certificate from an unreachable server. */
 const UNTRUSTED = 'Certificate Not Trusted';
 
 const CREDENTIALS = ['Authorization', 'Proxy-Authorization'];
@@ -84,18 +84,19 @@ export class ClientResponses {
       return;
     }
     request.isHeard = true;
-    if (this.#goesOn(request, status)) return;
+    if (this.#failOverOn503(request, status)) return;
     if (request.isInvite && isSuccess(status)) this.#onInviteSuccess(request, response, arrival);
     else if (request.isFinished) return;
     else if (status < 200) this.#onProvisional(request, response, arrival);
     else this.#onFinal(request, response, arrival);
-    // After the dialog that it has made: the partner knows one of the two at any moment.
+    // Update the INVITE record after publishing its dialog, so that the partner always has at least one of the two.
     if (status >= 200) this.#clients.publishInvite(request);
   }
 
   /**
-   * A 2xx whose transaction is over: its ACK was lost, or was never sent because the transaction ended with a connection or
-   * with the partner that had sent the INVITE. Without one the peer ends the call after 32 s (RFC 3261 13.2.2.4, 14.2).
+   * Handles a 2xx whose transaction has ended. Its ACK was lost, or was never sent because the transaction ended with
+   * its connection or with the partner that sent the INVITE. Without an ACK the peer hangs up after 32 s (RFC 3261
+   * 13.2.2.4, 14.2).
    */
   onStray(response: SipMessage): void {
     const dialog = this.#context.dialogs.findOfResponse(response);
@@ -107,7 +108,7 @@ export class ClientResponses {
       this.#acks.acknowledgeOwn(dialog, number);
   }
 
-  /** One that overtakes the response to its SUBSCRIBE makes the dialog (RFC 6665 4.1.2.4). */
+  /** Creates the dialog from a NOTIFY that arrives before the response to its SUBSCRIBE (RFC 6665 4.1.2.4). */
   onNotify(notify: SipMessage, arrival: Arrival): void {
     const { dialogs, router, settings, clock } = this.#context;
     if (notify.to.tag === undefined || dialogs.findOfRequest(notify) !== undefined) return;
@@ -150,10 +151,10 @@ export class ClientResponses {
     if (!this.#isNextReliable(request, response, tag ?? '')) return;
     this.#clients.publishInvite(request);
     const dialog = request.dialog ?? (tag === undefined ? undefined : request.early.get(tag));
-    this.#tell(request, response, arrival, dialog?.id ?? '');
+    this.#deliver(request, response, arrival, dialog?.id ?? '');
   }
 
-  /** RFC 3262 4: what came before, or too early, is not told; the other side sends it again. */
+  /** RFC 3262 4: duplicate and out-of-order reliable responses are not delivered. The peer retransmits as needed. */
   #isNextReliable(request: ClientRequest, response: SipMessage, tag: string): boolean {
     const { rseq } = response;
     if (rseq === undefined || !response.require.includes('100rel')) return true;
@@ -166,7 +167,8 @@ export class ClientResponses {
   #ensureEarly(request: ClientRequest, response: SipMessage, tag: string, arrival: Arrival): Dialog {
     const known = request.early.get(tag);
     if (known !== undefined) {
-      // Route and target are those of the response that made it, until the 2xx (RFC 3261 12.1.2, 13.2.2.4).
+      // The route set and target come from the response that created the dialog, until the 2xx (RFC 3261 12.1.2,
+      // 13.2.2.4).
       known.remoteSdp = findDescription(response) ?? known.remoteSdp;
       return known;
     }
@@ -214,8 +216,9 @@ export class ClientResponses {
     }
     this.#finish(request);
     if (dialog.isOver) {
-      // Accepted before the BYE that crossed it: nobody can ask for the ACK in a dialog that is gone (RFC 5407 3.1.3).
-      this.#tell(request, response, arrival, dialog.id);
+      // The 2xx crossed a BYE. The application cannot send an ACK in a terminated dialog, so the engine does (RFC 5407
+      // 3.1.3).
+      this.#deliver(request, response, arrival, dialog.id);
       this.#acks.acknowledgeOwn(dialog, seq);
       return;
     }
@@ -225,7 +228,7 @@ export class ClientResponses {
     this.#awaitAck(request, dialog, seq);
     this.#keeper.publish(dialog);
     if (request.watcher !== undefined) request.watcher(response.status, response);
-    else this.#tellOrAcknowledge(request, dialog, response, arrival, seq);
+    else this.#deliverOrAcknowledge(request, dialog, response, arrival, seq);
   }
 
   #onFirstSuccess(request: ClientRequest, response: SipMessage, arrival: Arrival, tag: string): void {
@@ -236,7 +239,7 @@ export class ClientResponses {
       return;
     }
     const dialog = request.early.get(tag) ?? this.#makeDialog(request, response, arrival, 'confirmedNoAck');
-    // A phone that has rung may have another connection by now.
+    // The phone may have reconnected while it was ringing.
     dialog.flow = arrival.flow;
     learnFromResponse(dialog, response, this.#context.settings.natDetection);
     dialog.state = 'confirmedNoAck';
@@ -250,17 +253,20 @@ export class ClientResponses {
     this.#finish(request);
     for (const other of request.early.values()) this.#keeper.end(other);
     request.early.clear();
-    // Forked early dialogs had the same name; it means the one that is answered.
+    // Forked early dialogs share an ID. Make it refer to the answered one.
     this.#keeper.add(dialog, this.#context.router.findTransactionOwner(request.id));
     this.#startSessionTimer(dialog, response);
-    if (findNoContact(response)) dialog.underWay.byeAfterAck = 'no Contact in the response';
+    if (lacksContact(response)) dialog.underWay.byeAfterAck = 'no Contact in the response';
     if (request.isCancelled) dialog.underWay.byeAfterAck = 'call was canceled';
     this.#keeper.publish(dialog);
     this.#context.records.start('network', 'uac', response);
-    this.#tellOrAcknowledge(request, dialog, response, arrival, seq);
+    this.#deliverOrAcknowledge(request, dialog, response, arrival, seq);
   }
 
-  /** Its ACK was lost, or has never been sent: when its application is gone nobody else will (13.2.2.4). */
+  /**
+   * Handles a retransmitted 2xx whose ACK was lost or never sent. If the application has disconnected, the engine must
+   * send it (13.2.2.4).
+   */
   #onRepeatedSuccess(request: ClientRequest, dialog: Dialog, seq: number): void {
     const isLeft = this.#context.router.findTransactionOwner(request.id) === undefined;
     if (dialog.underWay.unacknowledged === undefined || !isLeft) {
@@ -268,21 +274,23 @@ export class ClientResponses {
       return;
     }
     this.#acks.acknowledgeOwn(dialog, seq);
-    this.#keeper.endByEngine(dialog, NOBODY_THERE);
+    this.#keeper.endByEngine(dialog, NO_APPLICATION);
   }
 
-  /** Who cannot serve may have a neighbour that can; once it has rung, it is the callee that cannot (RFC 3263 4.3). */
-  #goesOn(request: ClientRequest, status: number): boolean {
+  /**
+   * Fails over to the next address on a 503. After ringing, the 503 comes from the callee and is final (RFC 3263 4.3).
+   */
+  #failOverOn503(request: ClientRequest, status: number): boolean {
     return status === 503 && request.early.size === 0 && this.#clients.tryNextAddress(request);
   }
 
-  /** Picked up at an address that had been silent, and was given up for the next one. */
+  /** Ends a call that was answered at an address already abandoned for the next one. */
   #onLateSuccess(request: ClientRequest, response: SipMessage, arrival: Arrival): void {
     if (response.to.tag === undefined) return;
     this.#endFork(this.#makeDialog(request, response, arrival, 'confirmedNoAck'), request.plan.cseq);
   }
 
-  /** Somebody else picked up, too: a fork (RFC 3261 13.2.2.4). One of them is enough. */
+  /** Acknowledges and hangs up an additional answered branch of a fork (RFC 3261 13.2.2.4). */
   #endFork(dialog: Dialog, seq: number): void {
     this.#acks.acknowledgeOwn(dialog, seq);
     this.#own.sendBye(dialog, 'SIP;cause=200;text="Call completed elsewhere"');
@@ -290,12 +298,12 @@ export class ClientResponses {
   }
 
   /**
-   * A 200 that makes no dialog: without a tag nobody can be acknowledged or sent a BYE. The application hears of it;
-   * the other side, which believes to be in a call, gets a CANCEL, which is what drachtio-server does.
+   * Handles a 200 without a To tag, which creates no dialog and so cannot be acknowledged or ended with a BYE. The
+   * application receives the response and the peer gets a CANCEL, as in drachtio-server.
    */
   #onTaglessSuccess(request: ClientRequest, response: SipMessage, arrival: Arrival): void {
     if (request.isFinished) return;
-    this.#tell(request, response, arrival, '');
+    this.#deliver(request, response, arrival, '');
     this.#finish(request);
     this.#clients.cancelQuietly(request);
   }
@@ -312,25 +320,25 @@ export class ClientResponses {
     dialog.underWay.unacknowledged = { seq, transactionId: names.id(), deadline };
   }
 
-  /** Its application is gone, or has forgotten the call. */
+  /** Ends a dialog whose application never sent the ACK because it disconnected or lost the call. */
   #onUnacknowledged(dialog: Dialog, seq: number): void {
     if (dialog.isOver || dialog.underWay.unacknowledged?.seq !== seq) return;
     this.#acks.acknowledgeOwn(dialog, seq);
     this.#keeper.endByEngine(dialog, NOT_ACKNOWLEDGED);
   }
 
-  #tellOrAcknowledge(
+  #deliverOrAcknowledge(
     request: ClientRequest,
     dialog: Dialog,
     response: SipMessage,
     arrival: Arrival,
     seq: number,
   ): void {
-    const isTold = !request.isAbandoned && this.#tell(request, response, arrival, dialog.id);
-    if (isTold) return;
+    const isDelivered = !request.isAbandoned && this.#deliver(request, response, arrival, dialog.id);
+    if (isDelivered) return;
     this.#acks.acknowledgeOwn(dialog, seq);
     if (request.dialog !== undefined) return;
-    this.#keeper.endByEngine(dialog, NOBODY_THERE);
+    this.#keeper.endByEngine(dialog, NO_APPLICATION);
   }
 
   #onFinal(request: ClientRequest, response: SipMessage, arrival: Arrival): void {
@@ -340,16 +348,20 @@ export class ClientResponses {
     if (dialog !== undefined && request.method === 'SUBSCRIBE' && isSuccess(status))
       this.#keeper.setExpiry(dialog, expiresOf(response) ?? expiresOf(request.message));
     if (request.watcher !== undefined) request.watcher(status, response);
-    else if (!this.#tell(request, response, arrival, dialog?.id ?? '')) this.#forgetUntold(request, dialog);
+    else if (!this.#deliver(request, response, arrival, dialog?.id ?? ''))
+      this.#endUndelivered(request, dialog);
     this.#endAfterFinal(request, status);
   }
 
-  /** A subscription of which nobody heard: its NOTIFYs get 481, with which the other side ends it (RFC 6665 4.1.3). */
-  #forgetUntold(request: ClientRequest, made: Dialog | undefined): void {
+  /**
+   * Ends a new subscription that no application received. Its NOTIFYs then get 481, which makes the notifier end it
+   * (RFC 6665 4.1.3).
+   */
+  #endUndelivered(request: ClientRequest, made: Dialog | undefined): void {
     if (made !== undefined && request.dialog === undefined) this.#keeper.end(made);
   }
 
-  /** The dialog that the response belongs to, or makes. */
+  /** Returns the dialog that the final response belongs to or creates. */
   #dialogAfterFinal(request: ClientRequest, response: SipMessage, arrival: Arrival): Dialog | undefined {
     const { dialog } = request;
     if (dialog !== undefined) {
@@ -362,7 +374,7 @@ export class ClientResponses {
     }
     const makesDialog = request.formsDialog && isSuccess(response.status) && response.to.tag !== undefined;
     if (!makesDialog) return undefined;
-    // A NOTIFY that overtook this response may have made it already (RFC 6665 4.1.2.4).
+    // An earlier NOTIFY may already have created the dialog (RFC 6665 4.1.2.4).
     const known = this.#context.dialogs.findOfResponse(response);
     const made = known ?? this.#makeDialog(request, response, arrival, 'confirmed');
     this.#keeper.publish(made);
@@ -383,7 +395,7 @@ export class ClientResponses {
     this.#context.records.stop('network', reason, response);
   }
 
-  /** What the outcome of a request means for the dialog it was sent in (RFC 3261 12.2.1.2, RFC 6665 4.4.1). */
+  /** Ends the dialog if the outcome of an in-dialog request requires it (RFC 3261 12.2.1.2, RFC 6665 4.4.1). */
   #endAfterFinal(request: ClientRequest, status: number): void {
     const { dialog, method } = request;
     if (dialog === undefined || dialog.isOver) return;
@@ -413,7 +425,10 @@ export class ClientResponses {
     if (request.watcher === undefined) this.#startSessionTimer(dialog, response);
   }
 
-  /** As UAC of the request: `refresher=uac` is us; a 2xx without a timer ends the timer (RFC 4028 7.2). */
+  /**
+   * Starts the session timer as UAC, where `refresher=uac` means the engine. A 2xx without Session-Expires stops the
+   * timer (RFC 4028 7.2).
+   */
   #startSessionTimer(dialog: Dialog, response: SipMessage): void {
     const { sessionExpires } = response;
     if (sessionExpires === undefined) {
@@ -425,8 +440,8 @@ export class ClientResponses {
     this.#keeper.setSessionTimer(dialog, startTimer(interval, isRefresher, this.#context.clock.wallMs()));
   }
 
-  /** @returns whether an application took it */
-  #tell(request: ClientRequest, response: SipMessage, arrival: Arrival, dialogId: string): boolean {
+  /** @returns Whether the response was delivered to an application. */
+  #deliver(request: ClientRequest, response: SipMessage, arrival: Arrival, dialogId: string): boolean {
     return this.#send(request, arrivalMeta(arrival), canonicalText(response), dialogId);
   }
 
@@ -437,7 +452,7 @@ export class ClientResponses {
     return owner.send(writeDialogMessage(owner.newMessageId(), notice)) === 'taken';
   }
 
-  /** No response came, or the request could not be sent: the application gets one as if it had (facts: 2.8). */
+  /** Gives the application a locally generated response when the request timed out or could not be sent. */
   #failInternally(request: ClientRequest, status: 408 | 491 | 503, reason: string): void {
     if (request.isFinished) return;
     this.#finish(request);
@@ -460,23 +475,23 @@ export class ClientResponses {
   }
 }
 
-/** The last NOTIFY; or the other side does not know the subscription, or is gone (RFC 6665 4.1.2.2, 4.2.2). */
+/** A subscription ends with its final NOTIFY, or when the peer responds 481 or times out (RFC 6665 4.1.2.2, 4.2.2). */
 function endsSubscription(request: ClientRequest, status: number): boolean {
   const { method } = request;
-  if (method === 'NOTIFY' && saysTerminated(request)) return true;
+  if (method === 'NOTIFY' && isFinalNotify(request)) return true;
   return (method === 'NOTIFY' || method === 'SUBSCRIBE') && (status === 481 || status === 408);
 }
 
-/** What the application has written need not be a number. */
+/** Ignores an invalid Expires, which the application may have supplied. */
 function expiresOf(message: SipMessage | undefined): number | undefined {
   return ignoringSyntax(() => message?.expires);
 }
 
-function findNoContact(response: SipMessage): boolean {
+function lacksContact(response: SipMessage): boolean {
   return response.header('Contact') === undefined;
 }
 
-function saysTerminated(request: ClientRequest): boolean {
+function isFinalNotify(request: ClientRequest): boolean {
   const state = request.plan.headers.find(({ name }) => name === 'Subscription-State')?.value ?? '';
   return state.trimStart().toLowerCase().startsWith('terminated');
 }

@@ -1,4 +1,4 @@
-/** Requests that the engine sends on its own account: the BYE that ends a session, and what refreshes it. */
+/** Requests that the engine originates: the BYE that ends a session, and session refreshes. */
 import type { Dialog } from '../../dialog/dialog.js';
 import { startTimer, type SessionTimer } from '../../dialog/session-timer.js';
 import type { SipMessage } from '../../message/sip-message.js';
@@ -8,17 +8,17 @@ import type { SipFlow } from '../../transport/sip-flow.js';
 import type { ApplicationHeader } from '../application-message.js';
 import { buildRequest } from './build-request.js';
 import type { ClientAcks, ClientParts } from './client-acks.js';
-import { ClientRequest, type OwnRequestWatcher } from './client-request.js';
+import { ClientRequest, type OwnRequestCallback } from './client-request.js';
 import type { ClientRequests } from './client-requests.js';
 import type { OwnRequests } from '../dialogs/dialog-keeper.js';
 
 const NO_BODY = Buffer.alloc(0);
 
-/** Nobody is there any more, or nobody who knows the call. */
+/** The peer is unreachable or no longer knows the call. */
 const REFRESH_FAILED = { cause: 408, text: 'Session refresh failed', record: 'session-expired' } as const;
 
-/** Refreshes the session after so many seconds, with what is to change of its timer. */
-type Again = (seconds: number, changes?: Partial<SessionTimer>) => void;
+/** Schedules the next refresh in `seconds`, optionally changing the timer. */
+type Reschedule = (seconds: number, changes?: Partial<SessionTimer>) => void;
 
 export interface EngineRequestsParts extends ClientParts {
   readonly acks: ClientAcks;
@@ -40,7 +40,7 @@ export class EngineRequests implements OwnRequests {
     const content = { headers: [{ name: 'Reason', value: reason }], body: NO_BODY };
     const sent = this.#send(dialog, 'BYE', content, () => undefined);
     if (sent !== undefined) return sent;
-    // No way to the peer, or its name has to be asked for: the application hears of the end all the same.
+    // There is no flow, or DNS is pending. Build a BYE anyway so that the application is notified.
     const { planner } = this.#parts;
     const { flow } = dialog;
     const plan = planner.planInDialog(dialog, { method: 'BYE', ...content }, dialog.localSeq + 1, flow);
@@ -48,8 +48,8 @@ export class EngineRequests implements OwnRequests {
   }
 
   /**
-   * A phone that has lost its connection is back within seconds, and would stay in a call that is over, or ring on. It gets
-   * the BYE then, for as long as one is repeated over UDP (RFC 3261 17.1.2.2).
+   * Retries a BYE that failed on a lost connection. The phone usually reconnects within seconds and would otherwise
+   * stay in the call or keep ringing. Retries last as long as UDP retransmissions would (RFC 3261 17.1.2.2).
    */
   repeatBye(failed: ClientRequest): void {
     const { dialog, flow, plan } = failed;
@@ -59,60 +59,60 @@ export class EngineRequests implements OwnRequests {
     dialog.underWay.byeUntilMs ??= nowMs + 64 * settings.t1Ms;
     if (nowMs >= dialog.underWay.byeUntilMs) return;
     const onDue = new Deadline(() => {
-      const way = routes.findReconnected(dialog.planRoute().nextHop, dialog.flow.localAddress);
-      // With its address the call may have gone to the partner, where it goes on.
-      if (way === undefined || !identities.holdsHome(dialog.addressId)) this.repeatBye(failed);
-      else this.#sendOn(dialog, 'BYE', plan, () => undefined, way);
+      const reconnected = routes.findReconnected(dialog.planRoute().nextHop, dialog.flow.localAddress);
+      // The address may have moved to the partner, where the call continues.
+      if (reconnected === undefined || !identities.holdsAddressId(dialog.addressId)) this.repeatBye(failed);
+      else this.#sendOn(dialog, 'BYE', plan, () => undefined, reconnected);
     });
     wheel.schedule(settings.t1Ms, onDue);
   }
 
   /**
-   * By UPDATE where the peer knows it: the answer to a re-INVITE may bring other media, such as a new SRTP key, and no
-   * application hears of it (RFC 4028 7.4).
+   * Refreshes the session, preferring UPDATE if the peer supports it (RFC 4028 7.4). The answer to a re-INVITE may
+   * change the media, such as the SRTP key, without any application being notified.
    */
   refresh(dialog: Dialog, method = dialog.takesUpdate ? 'UPDATE' : 'INVITE'): void {
     const { sessionTimer } = dialog;
     if (sessionTimer === undefined) return;
-    // One of ours or of the peer is under way and refreshes by itself when it succeeds (RFC 4028 7.4).
+    // A re-INVITE is in progress in either direction and will refresh the session if it succeeds (RFC 4028 7.4).
     const isBusy = dialog.underWay.outgoingInvites > 0 || dialog.underWay.incomingInvite !== undefined;
     const { settings, clock } = this.#parts.context;
-    const again: Again = (seconds, changes = {}) => {
+    const reschedule: Reschedule = (seconds, changes = {}) => {
       const deadlineWallMs = clock.wallMs() + seconds * 1000;
       this.#parts.keeper.setSessionTimer(dialog, { ...sessionTimer, ...changes, deadlineWallMs });
     };
     if (isBusy) {
-      again(4);
+      reschedule(4);
       return;
     }
-    const said = method === 'INVITE' ? dialog.localSdp : undefined;
+    const sdp = method === 'INVITE' ? dialog.localSdp : undefined;
     const headers = [
       { name: 'Supported', value: 'timer' },
       { name: 'Session-Expires', value: `${String(sessionTimer.interval)};refresher=uac` },
       { name: 'Min-SE', value: String(settings.sessionTimers.minSe) },
-      ...(said === undefined ? [] : [{ name: 'Content-Type', value: said.contentType }]),
+      ...(sdp === undefined ? [] : [{ name: 'Content-Type', value: sdp.contentType }]),
     ];
-    const body = Buffer.from(said?.body ?? '', 'latin1');
-    // Meanwhile the timer must not end: the answer may take its time.
-    again(sessionTimer.interval / 2);
+    const body = Buffer.from(sdp?.body ?? '', 'latin1');
+    // Keep the timer running while the response is pending.
+    reschedule(sessionTimer.interval / 2);
     this.#send(dialog, method, { headers, body }, (status, response) => {
       const isDone = status >= 200 && status < 300;
       if (isDone && method === 'INVITE') this.#parts.acks.acknowledgeOwn(dialog, dialog.inviteSeq);
-      // Some say that they know it, and do not.
+      // Some peers advertise UPDATE but do not support it.
       if (!isDone && method === 'UPDATE') this.refresh(dialog, 'INVITE');
-      else this.#onRefreshed(dialog, status, response, again);
+      else this.#onRefreshed(dialog, status, response, reschedule);
     });
   }
 
   /**
-   * Sends a request of the engine itself, of which no application hears.
-   * @returns undefined when there is no way to the other side, or it has to be asked for
+   * Sends a request that the engine originates and no application sees.
+   * @returns undefined if there is no flow to the peer or a DNS lookup is needed first.
    */
   #send(
     dialog: Dialog,
     method: string,
     content: { readonly headers: readonly ApplicationHeader[]; readonly body: Buffer },
-    watcher: OwnRequestWatcher,
+    watcher: OwnRequestCallback,
   ): { readonly bytes: Buffer; readonly flow: SipFlow } | undefined {
     const flow = this.#parts.routes.findFlow(dialog);
     if (!(flow instanceof Promise)) return this.#sendOn(dialog, method, content, watcher, flow);
@@ -124,7 +124,7 @@ export class EngineRequests implements OwnRequests {
     dialog: Dialog,
     method: string,
     content: { readonly headers: readonly ApplicationHeader[]; readonly body: Buffer },
-    watcher: OwnRequestWatcher,
+    watcher: OwnRequestCallback,
     flow: SipFlow | undefined,
   ): { readonly bytes: Buffer; readonly flow: SipFlow } | undefined {
     if (flow === undefined) {
@@ -140,7 +140,12 @@ export class EngineRequests implements OwnRequests {
     return bytes && { bytes, flow };
   }
 
-  #onRefreshed(dialog: Dialog, status: number, response: SipMessage | undefined, again: Again): void {
+  #onRefreshed(
+    dialog: Dialog,
+    status: number,
+    response: SipMessage | undefined,
+    reschedule: Reschedule,
+  ): void {
     if (dialog.isOver) return;
     if (status >= 200 && status < 300) {
       const { sessionTimer } = dialog;
@@ -154,30 +159,41 @@ export class EngineRequests implements OwnRequests {
       return;
     }
     if (status === 408 || status === 481) this.#parts.keeper.endByEngine(dialog, REFRESH_FAILED);
-    else if (response === undefined) this.#onNoWay(dialog, again);
-    else this.#refreshLater(dialog, status, response, again);
+    else if (response === undefined) this.#onUnreachable(dialog, reschedule);
+    else this.#refreshLater(dialog, status, response, reschedule);
   }
 
-  /** A phone that has lost its connection is back within seconds; one that is not has left its session (RFC 4028 10). */
-  #onNoWay(dialog: Dialog, again: Again): void {
+  /**
+   * Retries a refresh that could not be sent. A phone that lost its connection usually reconnects within seconds;
+   * otherwise the session expires (RFC 4028 10).
+   */
+  #onUnreachable(dialog: Dialog, reschedule: Reschedule): void {
     const { sessionTimer } = dialog;
     if (sessionTimer === undefined) return;
     const nowMs = this.#parts.context.clock.monotonicMs();
     const { interval, lostSinceMs = nowMs } = sessionTimer;
-    // The first refresh is due at half of the interval.
+    // The first refresh is due at half the interval, so half of it remains.
     const isExpired = nowMs - lostSinceMs >= (interval * 1000) / 2;
     if (isExpired) this.#parts.keeper.endByEngine(dialog, REFRESH_FAILED);
-    else again(4, { lostSinceMs });
+    else reschedule(4, { lostSinceMs });
   }
 
-  /** Whoever refuses is there, and the call goes on as it is (RFC 4028 10, RFC 5057 5.1). */
-  #refreshLater({ sessionTimer }: Dialog, status: number, response: SipMessage, again: Again): void {
+  /** Retries a rejected refresh. The peer is alive, so the call continues unchanged (RFC 4028 10, RFC 5057 5.1). */
+  #refreshLater(
+    { sessionTimer }: Dialog,
+    status: number,
+    response: SipMessage,
+    reschedule: Reschedule,
+  ): void {
     if (sessionTimer === undefined) return;
     const { interval } = sessionTimer;
     const minSe = status === 422 ? (ignoringSyntax(() => response.minSe) ?? 0) : 0;
-    // RFC 3261 14.1: the owner of the Call-ID waits 2.1 to 4 s; longer is right for both. Others are asked several times
-    // before they would end the session themselves.
-    const isPassing = status === 491 || status === 503 || minSe > interval;
-    again(isPassing ? 4 : interval / 8, { interval: Math.max(interval, minSe), lostSinceMs: undefined });
+    // RFC 3261 14.1: the owner of the Call-ID waits 2.1 to 4 s, so 4 s suits both roles. Other errors are retried
+    // several times before the peer would expire the session.
+    const isTransient = status === 491 || status === 503 || minSe > interval;
+    reschedule(isTransient ? 4 : interval / 8, {
+      interval: Math.max(interval, minSe),
+      lostSinceMs: undefined,
+    });
   }
 }

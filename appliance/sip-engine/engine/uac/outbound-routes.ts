@@ -1,7 +1,7 @@
 /**
- * The flow on which a request leaves: a registered phone's own, an open connection, or a new way to what the URI
- * resolves to (RFC 3261 8.1.2, RFC 3263 4). Synchronous wherever no name has to be asked for: it is on the way of
- * every call.
+ * Selects the flow for an outgoing request: a registered phone's flow, an open connection, or a new flow to the
+ * resolved URI (RFC 3261 8.1.2, RFC 3263 4). It is on the path of every call, so it is synchronous unless a DNS lookup
+ * is needed.
  */
 import { isIP } from 'node:net';
 import type { Clock } from '../../../../cluster/base/clock.js';
@@ -18,12 +18,12 @@ export interface ResolvedTarget {
   readonly protocol: SipProtocol;
   readonly address: string;
   readonly port: number;
-  /** Of TLS: the name that the certificate has to have; absent: the address. */
+  /** For TLS, the name that the certificate must contain. Defaults to the address. */
   readonly serverName?: string;
 }
 
 export interface TargetResolver {
-  /** In order of preference; empty when there is no such host. Never rejects. */
+  /** Returns the targets in order of preference, or none if the host does not exist. Never rejects. */
   resolve(uri: SipUri): readonly ResolvedTarget[] | Promise<readonly ResolvedTarget[]>;
 }
 
@@ -40,20 +40,22 @@ export interface OutboundRoutesOptions {
   readonly bindings: BindingTable;
   readonly resolver: TargetResolver;
   readonly transport: FlowSource;
-  /** Where to send from when nothing says it: an address of ours that this node owns. */
+  /** Returns the default source address: one that this node currently holds. */
   readonly preferredFrom: (protocol: SipProtocol) => string | undefined;
 }
 
-/** Mostly a probe of call control finds out whether the address serves again, and no caller waits for it. */
+/**
+ * Long enough that a probe from call control, rather than a call, usually discovers whether the address has recovered.
+ */
 const AVOIDED_MS = 300_000;
 
-function placeOf({ protocol, remoteAddress, remotePort }: SipFlow): string {
+function endpointOf({ protocol, remoteAddress, remotePort }: SipFlow): string {
   return `${protocol} ${remoteAddress} ${String(remotePort)}`;
 }
 
 export class OutboundRoutes {
   readonly #options: OutboundRoutesOptions;
-  /** Places that did not serve while their name has others, and until when they are tried last. */
+  /** Failed endpoints of hosts with several addresses, and the time until which they are tried last. */
   readonly #avoided = new Map<string, number>();
 
   constructor(options: OutboundRoutesOptions) {
@@ -61,15 +63,16 @@ export class OutboundRoutes {
   }
 
   /**
-   * @param from the address of ours to send from
-   * @returns undefined when the URI is none, its host has no address, or there is no such transport here
+   * Returns the preferred flow to a URI.
+   * @param from The local address to send from.
+   * @returns undefined if the URI is invalid, its host does not resolve, or the transport is unavailable.
    */
   findFlow(uri: string, from?: string): SipFlow | undefined | Promise<SipFlow | undefined> {
     const flows = this.findFlows(uri, from);
     return flows instanceof Promise ? flows.then(([first]) => first) : flows[0];
   }
 
-  /** Those of all addresses that its name has, in the order in which they are to be tried (RFC 3263 4.3). */
+  /** Returns flows to all addresses of the URI's host, in the order to try them (RFC 3263 4.3). */
   findFlows(uri: string, from?: string): readonly SipFlow[] | Promise<readonly SipFlow[]> {
     const registered = this.#chooseAlive(this.#options.bindings.findAll(uri), from);
     if (registered !== undefined) return [this.#sentFrom(registered, from)];
@@ -82,9 +85,9 @@ export class OutboundRoutes {
   }
 
   /**
-   * drachtio-srf repeats what was challenged to the address that the challenge came from: a TLS server there has to prove the name
-   * that was called, as before (RFC 5922 4).
-   * @param uri that is called
+   * Returns flows to an explicit next hop. drachtio-srf resends a challenged request to the IP address that sent the
+   * challenge, but a TLS server there must still prove the name originally called (RFC 5922 4).
+   * @param uri The Request-URI.
    */
   findFlowsBy(nextHop: string, uri: string, from?: string): readonly SipFlow[] | Promise<readonly SipFlow[]> {
     const flows = this.findFlows(nextHop, from);
@@ -92,7 +95,7 @@ export class OutboundRoutes {
     const [flow] = flows;
     if (flow?.protocol !== 'tls' || flow.serverName !== undefined) return flows;
     const choose = (called: readonly SipFlow[]): readonly SipFlow[] => {
-      const named = called.find((one) => placeOf(one) === placeOf(flow));
+      const named = called.find((one) => endpointOf(one) === endpointOf(flow));
       return named === undefined ? flows : [named];
     };
     const called = this.findFlows(uri, from);
@@ -100,8 +103,8 @@ export class OutboundRoutes {
   }
 
   /**
-   * A phone on a connection that has a new one since, and may name another port in its Contact: the old one leads
-   * nowhere (RFC 5626 5.3).
+   * Finds the current connection of a phone that has reconnected, possibly with another port in its Contact. The old
+   * connection is unusable (RFC 5626 5.3).
    */
   findReconnected(uri: string, from: string): SipFlow | undefined {
     const { bindings } = this.#options;
@@ -113,10 +116,10 @@ export class OutboundRoutes {
   }
 
   /**
-   * To whoever sent a request by a connection that is gone: by the one that he has registered over since, or to where he
-   * listens (RFC 3261 18.2.2).
+   * Finds a flow for responding to a request whose connection has closed: the connection the sender has since
+   * registered on, or its Via port (RFC 3261 18.2.2).
    */
-  findWayBack(
+  findResponseFlow(
     request: SipMessage,
     { protocol, localAddress, remoteAddress: address }: SipFlow,
   ): SipFlow | undefined {
@@ -126,21 +129,21 @@ export class OutboundRoutes {
     return reconnected ?? this.#flowsTo([{ protocol, address, port }], host, localAddress)[0];
   }
 
-  /** It was silent or could not serve. */
+  /** Deprioritises an endpoint that did not respond or was unavailable. */
   avoid(flow: SipFlow): void {
     const nowMs = this.#options.clock.monotonicMs();
-    for (const [place, untilMs] of this.#avoided) if (untilMs <= nowMs) this.#avoided.delete(place);
-    this.#avoided.set(placeOf(flow), nowMs + AVOIDED_MS);
+    for (const [endpoint, untilMs] of this.#avoided) if (untilMs <= nowMs) this.#avoided.delete(endpoint);
+    this.#avoided.set(endpointOf(flow), nowMs + AVOIDED_MS);
   }
 
-  /** Whether messages can still go there: a stream whose connection is gone is none. */
+  /** Checks whether a flow is still usable. A stream flow needs an open connection. */
   isAlive(flow: SipFlow): boolean {
     return flow.connectionId === undefined
       ? flow.protocol === 'udp'
       : this.#options.transport.hasConnection(flow.connectionId);
   }
 
-  /** The same remote over another protocol (RFC 3261 18.1.1: what is too long for a datagram). */
+  /** Returns a TCP flow to the same endpoint, for a request too large for UDP (RFC 3261 18.1.1). */
   overTcp(flow: SipFlow): SipFlow | undefined {
     const target = { protocol: 'tcp', address: flow.remoteAddress, port: flow.remotePort } as const;
     return this.#options.transport.flowTo(target, { address: flow.localAddress });
@@ -151,14 +154,17 @@ export class OutboundRoutes {
     return flows.find(({ localAddress }) => localAddress === from) ?? flows[0];
   }
 
-  /** A phone takes datagrams from any address of ours; a connection is what it is. */
+  /**
+   * Changes the source address of a UDP flow, since phones accept datagrams from any of our addresses. A connection's
+   * source is fixed.
+   */
   #sentFrom(flow: SipFlow, from: string | undefined): SipFlow {
     if (from === undefined || from === flow.localAddress || flow.protocol !== 'udp') return flow;
     const { protocol, remoteAddress: address, remotePort: port } = flow;
     return this.#options.transport.flowTo({ protocol, address, port }, { address: from }) ?? flow;
   }
 
-  /** @param host of the URI: a server has to prove that name, and not the one it led to (RFC 5922 4) */
+  /** @param host The URI's host. A TLS server must prove this name, not the one it resolved to (RFC 5922 4). */
   #flowsTo(targets: readonly ResolvedTarget[], host: string, from: string | undefined): readonly SipFlow[] {
     const isName = isIP(withoutBrackets(host)) === 0;
     const flows = targets.flatMap((found) => {
@@ -175,6 +181,6 @@ export class OutboundRoutes {
   }
 
   #isAvoided(flow: SipFlow): boolean {
-    return (this.#avoided.get(placeOf(flow)) ?? 0) > this.#options.clock.monotonicMs();
+    return (this.#avoided.get(endpointOf(flow)) ?? 0) > this.#options.clock.monotonicMs();
   }
 }

@@ -1,4 +1,4 @@
-/** What requests of ours say: those of applications, and those of the engine itself. */
+/** Plans the contents of outgoing requests, for applications and for the engine itself. */
 import type { Dialog } from '../../dialog/dialog.js';
 import { findNumber } from '../../message/sip-characters.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';
@@ -16,13 +16,13 @@ import type { EngineContext } from '../engine-context.js';
 import { tagOf, wireHeaders, withLocalhost, withTag } from '../header-rules.js';
 import { contactUri, viaValue } from '../local-identity.js';
 
-/** RFC 3261 8.1.1.8, RFC 3515, RFC 6665: these tell the other side where to send what follows. */
+/** Methods that need a Contact for later requests (RFC 3261 8.1.1.8, RFC 3515, RFC 6665). */
 const WITH_CONTACT = new Set(['INVITE', 'SUBSCRIBE', 'REFER']);
-/** In a dialog: those that refresh the target, besides (RFC 3261 12.2, RFC 3311 5.1). */
+/** In a dialog, target refresh requests need a Contact too (RFC 3261 12.2, RFC 3311 5.1). */
 const WITH_CONTACT_IN_DIALOG = new Set(['INVITE', 'SUBSCRIBE', 'REFER', 'UPDATE', 'NOTIFY']);
 const CSEQ_MAX = 2 ** 31 - 1;
 
-/** An application that answers a challenge numbers its request itself. */
+/** Returns the CSeq number that the application set, as it does when answering a challenge. */
 export function cseqNumberOf(message: ApplicationMessage): number | undefined {
   const value = findApplicationHeader(message, 'CSeq');
   return value === undefined ? undefined : findNumber(value.split(' ')[0] ?? '', CSEQ_MAX);
@@ -32,7 +32,10 @@ function namesUdp(uri: string): boolean {
   return ignoringSyntax(() => parseSipUri(uri))?.params['transport'] === 'udp';
 }
 
-/** A change that says nothing of the timer would end it (RFC 4028 7.4): roles and interval stay as they are. */
+/**
+ * Returns headers that preserve the session timer's roles and interval. A re-INVITE or UPDATE without them would stop
+ * the timer (RFC 4028 7.4).
+ */
 export function timerHeaders(
   { sessionTimer }: Dialog,
   { method, headers }: ApplicationMessage,
@@ -57,8 +60,8 @@ export class RequestPlanner {
   planNew(message: ApplicationMessage, flow: SipFlow): RequestPlan {
     const { identities, names, settings } = this.#context;
     const identity = identities.of(flow);
-    const said = message.headers.filter(({ name }) => name !== SEND_FROM);
-    const headers = wireHeaders(said, identity);
+    const supplied = message.headers.filter(({ name }) => name !== SEND_FROM);
+    const headers = wireHeaders(supplied, identity);
     const contact = `<${contactUri(identity, message.uri)}>`;
     const from = findApplicationHeader({ headers }, 'From') ?? contact;
     const to = findApplicationHeader({ headers }, 'To') ?? `<${message.uri}>`;
@@ -102,7 +105,7 @@ export class RequestPlanner {
     };
   }
 
-  /** RFC 3261 18.1.1: what does not surely fit into one packet goes over TCP, when there is TCP. */
+  /** RFC 3261 18.1.1: a request that may not fit in one packet is sent over TCP if available. */
   chooseFlow(request: ClientRequest, flow: SipFlow, uri: string): SipFlow {
     const { mtu } = this.#context.settings;
     if (mtu === 0 || flow.protocol !== 'udp' || namesUdp(uri)) return flow;
@@ -113,7 +116,7 @@ export class RequestPlanner {
     return tcp;
   }
 
-  /** Value of the Via of a request of ours. */
+  /** Returns the Via value for an outgoing request, with a new branch. */
   via({ addressId }: { readonly addressId: string }, flow: SipFlow): string {
     const { identities, names } = this.#context;
     return viaValue(identities.of(flow), names.branch(addressId));

@@ -1,4 +1,4 @@
-/** From a URI to addresses, as the engine's routes ask for it: resolve/ does the work. */
+/** Adapts the DNS resolver in resolve/ to the `TargetResolver` interface used for outbound routes. */
 import type { DnsResolver } from '../../resolve/dns-resolver.js';
 import { targetOfUri } from '../../resolve/next-hop.js';
 import type { SipUri } from '../../message/sip-uri.js';
@@ -13,7 +13,7 @@ export function uriTargets(resolver: DnsResolver): TargetResolver {
   };
 }
 
-/** The outbound proxy as a next hop: host, port and transport are all that counts of it. */
+/** Formats the outbound proxy as a next hop, keeping only its scheme, host, port and transport. */
 export function hopText({ scheme, host, port, params }: SipUri): string {
   const transport = params['transport'];
   const suffix = typeof transport === 'string' ? `;transport=${transport}` : '';

@@ -1,4 +1,4 @@
-/** Responses to requests from the network: what RFC 3261 8.2.6 takes from the request, and what the application adds. */
+/** Builds responses from the request headers that RFC 3261 8.2.6 requires and the headers added by the application. */
 import { MessageBuilder } from '../../message/message-builder.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import type { ApplicationHeader } from '../application-message.js';
@@ -8,21 +8,21 @@ export interface ResponsePlan {
   readonly request: SipMessage;
   readonly status: number;
   readonly reason: string;
-  /** Undefined in a 100, and where the request has one already. */
+  /** Undefined for a 100 and if the request already has a To tag. */
   readonly toTag: string | undefined;
   readonly headers?: readonly ApplicationHeader[];
   readonly body?: Buffer;
-  /** It makes a dialog: the route of the request is part of it (RFC 3261 12.1.1). */
+  /** The response creates a dialog, so Record-Route is copied from the request (RFC 3261 12.1.1). */
   readonly formsDialog?: boolean;
-  /** Value of Contact, unless the application gave one. */
+  /** The Contact to use if the application supplies none. */
   readonly contact?: string | undefined;
-  /** Of the engine itself; they go before those of the application. */
+  /** Headers added by the engine. They precede the application's headers. */
   readonly engineHeaders?: readonly ApplicationHeader[];
   readonly server?: string | undefined;
 }
 
-/** These are the request's; what an application says of them is not taken. */
-const OF_REQUEST = new Set(['From', 'To', 'Call-ID', 'CSeq']);
+/** Headers copied from the request. The application's values are ignored. */
+const COPIED_FROM_REQUEST = new Set(['From', 'To', 'Call-ID', 'CSeq']);
 const NO_BODY = Buffer.alloc(0);
 
 function tagSuffix(request: SipMessage, tag: string | undefined): string {
@@ -36,10 +36,10 @@ export function buildResponse(plan: ResponsePlan): Buffer {
   builder.copyHeaders(request, 'From').copyWithSuffix(request, 'To', tagSuffix(request, plan.toTag));
   builder.copyHeaders(request, 'Call-ID', 'CSeq');
   addGiven(builder, engineHeaders);
-  addGiven(builder, headers, OF_REQUEST);
+  addGiven(builder, headers, COPIED_FROM_REQUEST);
   addUnlessGiven(builder, headers, 'Contact', plan.contact);
   if (plan.server !== undefined) builder.add('Server', plan.server);
-  // RFC 3261 8.2.6.1: the caller measures the way here by it.
+  // RFC 3261 8.2.6.1: the client uses Timestamp to measure the round-trip time.
   if (status === 100) builder.copyHeaders(request, 'Timestamp');
   return withBody(builder, headers, body);
 }

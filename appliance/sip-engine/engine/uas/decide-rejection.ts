@@ -1,6 +1,6 @@
 /**
- * What the engine itself refuses of a new request that is well-formed, before any application sees it. Pure.
- * Malformed ones are refused by message/check-message.ts.
+ * Decides which well-formed requests the engine rejects before any application sees them. Pure. Malformed requests are
+ * rejected by message/check-message.ts.
  */
 import type { Dialog } from '../../dialog/dialog.js';
 import { isTooShort, type SessionTimerPolicy } from '../../dialog/session-timer.js';
@@ -9,13 +9,13 @@ import type { SipMessage } from '../../message/sip-message.js';
 import { SipSyntaxError } from '../../message/sip-syntax-error.js';
 import type { ApplicationHeader } from '../application-message.js';
 
-export interface Refusal {
+export interface Rejection {
   readonly status: number;
   readonly reason: string;
   readonly headers?: readonly ApplicationHeader[];
 }
 
-/** Extensions that the engine does itself, or that need nothing but an application that knows them. */
+/** Extensions that the engine implements, or that only need support in the application. */
 const SUPPORTED_EXTENSIONS = new Set([
   '100rel',
   'timer',
@@ -36,8 +36,8 @@ const SUPPORTED_EXTENSIONS = new Set([
   'nosub',
 ]);
 
-/** RFC 3261 8.2.2.3 and 20.33: who requires what nobody here knows is told so. */
-function decideExtensions(request: SipMessage): Refusal | undefined {
+/** RFC 3261 8.2.2.3 and 20.33: a request that requires an unknown extension is rejected with 420. */
+function decideExtensions(request: SipMessage): Rejection | undefined {
   const unknown = request.require.filter((tag) => !SUPPORTED_EXTENSIONS.has(tag));
   if (unknown.length === 0) return undefined;
   return {
@@ -47,7 +47,7 @@ function decideExtensions(request: SipMessage): Refusal | undefined {
   };
 }
 
-function decideSession(request: SipMessage, policy: SessionTimerPolicy): Refusal | undefined {
+function decideSession(request: SipMessage, policy: SessionTimerPolicy): Rejection | undefined {
   const { method } = request;
   if (method !== 'INVITE' && method !== 'UPDATE') return undefined;
   const offer = { offered: request.sessionExpires, isSupported: request.supported.includes('timer') };
@@ -56,23 +56,23 @@ function decideSession(request: SipMessage, policy: SessionTimerPolicy): Refusal
   return { status: 422, reason: 'Session Interval Too Small', headers };
 }
 
-/** RFC 3891 3: what Replaces must not name. */
-function decideReplaces({ request, findDialog, isOurTag }: RefusalFacts): Refusal | undefined {
+/** Validates the dialog that Replaces refers to (RFC 3891 3). */
+function decideReplaces({ request, findDialog, isOurTag }: RejectionInput): Rejection | undefined {
   const { replaces } = request;
   if (replaces === undefined) return undefined;
   if (request.method !== 'INVITE') return { status: 400, reason: 'Replaces in a request other than INVITE' };
   const dialog = findDialog(replaces);
-  // A call between others: an application that proxies may bring it to them.
+  // The dialog is between other parties. A proxying application may forward the request to them.
   if (dialog === undefined && !isOurTag(replaces.toTag)) return undefined;
   if (dialog === undefined || dialog.kind !== 'INVITE') {
     return { status: 481, reason: 'Call/Transaction Does Not Exist' };
   }
   if (dialog.state !== 'early') return replaces.earlyOnly ? { status: 486, reason: 'Busy Here' } : undefined;
-  // Only one that rings at our side because we called may be taken over by another caller.
+  // An early dialog may be replaced only if we initiated it.
   return dialog.role === 'uac' ? undefined : { status: 481, reason: 'Call/Transaction Does Not Exist' };
 }
 
-export interface RefusalFacts {
+export interface RejectionInput {
   readonly request: SipMessage;
   readonly isMerged: boolean;
   readonly policy: SessionTimerPolicy;
@@ -80,12 +80,12 @@ export interface RefusalFacts {
   readonly isOurTag: (tag: string) => boolean;
 }
 
-/** @returns undefined for a request that an application may have */
-export function decideRefusal(facts: RefusalFacts): Refusal | undefined {
-  const { request, isMerged, policy } = facts;
+/** @returns The rejection, or undefined if the request may be passed to an application. */
+export function decideRejection(input: RejectionInput): Rejection | undefined {
+  const { request, isMerged, policy } = input;
   if (isMerged) return { status: 482, reason: 'Loop Detected' };
   try {
-    return decideExtensions(request) ?? decideSession(request, policy) ?? decideReplaces(facts);
+    return decideExtensions(request) ?? decideSession(request, policy) ?? decideReplaces(input);
   } catch (error) {
     if (!(error instanceof SipSyntaxError)) throw error;
     return { status: 400, reason: 'Bad Request' };

@@ -1,48 +1,51 @@
 /**
- * How long an INVITE waits for a word of an application, and what becomes of it then. Pure.
+ * Decides how long an INVITE waits for an application to respond, and what happens on timeout. Pure.
  *
- *     application ──silent or gone──► partner's engine ──its application, too──► the other targets of the table
+ *     application ──silent or gone──► partner's engine ──its application, too──► remaining fallback targets
  *
- * Numbers with a fallback climb; all others wait for a successor, and for ever for an application that has them
- * (drachtio-server does the same: an application may take its time).
+ * Numbers with a fallback route escalate along this chain. Other INVITEs wait a limited time for a successor, and
+ * indefinitely once an application has them, as in drachtio-server.
  */
 
-export interface Silence {
-  /** Its number has a fallback. */
+export interface PendingInvite {
+  /** The dialled number has a fallback route. */
   readonly isListed: boolean;
-  /** The partner's engine sent it, because nobody answers there. */
+  /** The partner's engine relayed the INVITE because its own application did not respond. */
   readonly isRelayed: boolean;
-  /** An application has it, and has had it since now. */
+  /** The INVITE has just been delivered to an application. */
   readonly isHeld: boolean;
-  /** Since when no application has said anything of it. */
+  /** How long the INVITE has had no response from any application. */
   readonly silentMs: number;
-  /** Since when none has been there that takes calls. */
+  /** How long no application that routes INVITEs has been connected. */
   readonly absentMs: number;
 }
 
-export interface Patience {
+export interface InviteTimeout {
   readonly forMs: number;
   readonly then: 'relay' | 'refuse';
 }
 
-export interface PatienceLimits {
-  /** Of an INVITE without an application. */
+export interface InviteTimeoutLimits {
+  /** Timeout for an INVITE without an application. */
   readonly pendingInviteMs: number;
-  /** Of an INVITE with a fallback: undefined where there is no table. */
+  /** Timeout for an INVITE with a fallback route. Undefined if no fallback is configured. */
   readonly fallbackAfterMs: number | undefined;
 }
 
-/** The partner has waited already, and the caller with it. */
+/** A relayed INVITE gets a shorter timeout, because the caller has already waited at the partner. */
 const RELAYED_SHARE = 0.5;
 
-/** @returns undefined: for ever */
-export function decidePatience(silence: Silence, limits: PatienceLimits): Patience | undefined {
-  const { isListed, isRelayed, isHeld, silentMs, absentMs } = silence;
+/** @returns The timeout and its action, or undefined to wait indefinitely. */
+export function decideInviteTimeout(
+  invite: PendingInvite,
+  limits: InviteTimeoutLimits,
+): InviteTimeout | undefined {
+  const { isListed, isRelayed, isHeld, silentMs, absentMs } = invite;
   const { pendingInviteMs, fallbackAfterMs } = limits;
   if (fallbackAfterMs === undefined || !(isListed || isRelayed))
     return isHeld ? undefined : { forMs: pendingInviteMs, then: 'refuse' };
   const limitMs = isRelayed ? fallbackAfterMs * RELAYED_SHARE : fallbackAfterMs;
-  // A successor has the whole time for its first word; while there is none, what has been waited counts.
+  // A successor gets the full timeout. While there is none, the time already waited is deducted.
   const waitedMs = isHeld ? 0 : Math.max(silentMs, absentMs);
   return { forMs: Math.max(0, limitMs - waitedMs), then: isRelayed ? 'refuse' : 'relay' };
 }

@@ -1,7 +1,7 @@
 /**
- * Who may send a new request: digest authentication before any application sees it. An application finds the name of
- * who was let in as `username` of the request's Authorization, which says nothing else; sources that are exempt are known to
- * it by their address, and have no Authorization whatever they write.
+ * Applies digest authentication to new requests before any application sees them. The application receives an
+ * Authorization header that contains only the authenticated `username`. Requests from exempt sources are identified by
+ * address and have any Authorization header removed.
  */
 import { readFileSync } from 'node:fs';
 import type { Clock } from '../../../../cluster/base/clock.js';
@@ -13,27 +13,27 @@ import { reasonPhrase } from '../../message/reason-phrases.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import { NetworkSet } from '../../transport/network-set.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
-import type { Refusal } from './decide-rejection.js';
+import type { Rejection } from './decide-rejection.js';
 
 export interface DigestGateOptions {
   readonly digest: DigestConfig;
   readonly clock: Clock;
   readonly addressId: string;
   readonly metrics: { countRefused(reason: string): void };
-  /** These feed the guard of the transports. */
+  /** Report failed and successful authentication to the transport guard. */
   readonly penalise: (address: string) => void;
   readonly vouch: (address: string) => void;
 }
 
-/** Of the nonces; see DigestOptions. */
+/** Minimum size of the nonce key; see `DigestOptions`. */
 const KEY_BYTES_MIN = 32;
 
 type Credentials = ReadonlyMap<string, DigestSecrets>;
 
-/** Hexadecimal digits of each hash. */
+/** Length of each hash in hexadecimal digits. */
 const HASH_DIGITS: Readonly<Record<string, number>> = { sha256: 64, md5: 32 };
 
-/** Whoever wrote a password there would wonder for long why nobody is let in. */
+/** Validates a user's hashes. A plain password in the file would otherwise fail every login without explanation. */
 function findSecretsProblem(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'has no hashes';
   const hashes = Object.entries(value);
@@ -47,7 +47,7 @@ function findSecretsProblem(value: unknown): string | undefined {
   return undefined;
 }
 
-/** What the parser says quotes the text, and the text are secrets. */
+/** Hides the JSON parser's message, which quotes the file and therefore its secrets. */
 function reasonOf(error: unknown): string {
   return error instanceof SyntaxError ? 'it is no JSON' : (error as Error).message;
 }
@@ -94,23 +94,26 @@ export class DigestGate {
     });
   }
 
-  /** Phones that were added or removed count from now on. @throws SIP_BAD_CREDENTIALS; the old ones still count */
+  /**
+   * Reloads the credentials file, so that added and removed phones take effect.
+   * @throws SIP_BAD_CREDENTIALS, in which case the old credentials remain in use.
+   */
   reload(): void {
     this.#credentials = readCredentials(this.#options.digest.credentialsFile);
   }
 
   /**
-   * Of a request that has passed, here or at the partner.
-   * @param address that it came from first
-   * @returns undefined when nobody had to prove who he is
+   * Returns the username of a request that was authenticated here or by the partner.
+   * @param address The request's original source address.
+   * @returns undefined if the request did not require authentication.
    */
   findUser(request: SipMessage, address: string): string | undefined {
     if (!this.#methods.has(request.method) || this.#exempt.has(address)) return undefined;
     return this.#authenticator.findUser(request.headerAll('Authorization'));
   }
 
-  /** @returns undefined for a request that may pass */
-  refuse(request: SipMessage, source: SipFlow): Refusal | undefined {
+  /** @returns The challenge or rejection to send, or undefined if the request may pass. */
+  check(request: SipMessage, source: SipFlow): Rejection | undefined {
     if (!this.#methods.has(request.method) || this.#exempt.has(source.remoteAddress)) return undefined;
     const { metrics, penalise, vouch } = this.#options;
     const { method } = request;

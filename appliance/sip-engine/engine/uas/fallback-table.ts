@@ -1,11 +1,11 @@
-/** Which INVITEs go on without an application, and where to: the static table `fallback` of the configuration. */
+/** Looks up the static `fallback` configuration, which routes certain INVITEs when no application responds. */
 import type { FallbackConfig, FallbackTarget } from '../../config/engine-config.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';
 import { parseSipUri } from '../../message/sip-uri.js';
 import type { ProxyPlan } from './new-requests.js';
 
-/** Without parameters, which dial strings have: `120;phone-context=ward.example`. */
+/** Returns the user part without dial string parameters, as in `120;phone-context=ward.example`. */
 function userOf(uri: string): string {
   return ignoringSyntax(() => parseSipUri(uri).user)?.split(';', 1)[0] ?? '';
 }
@@ -17,7 +17,7 @@ function withUser(uri: string, user: string): string {
 export class FallbackTable {
   readonly #config: FallbackConfig;
   readonly #targets: ReadonlyMap<string, readonly FallbackTarget[]>;
-  /** Beginnings of numbers; few. */
+  /** Number prefixes. The list is short, so it is searched linearly. */
   readonly #prefixes: readonly string[];
 
   constructor(config: FallbackConfig) {
@@ -32,7 +32,7 @@ export class FallbackTable {
     return this.#targetsOf(this.#dialled(request)) !== undefined;
   }
 
-  /** @returns undefined for a number that is not in the table */
+  /** @returns The proxy plan, or undefined if the dialled number is not in the table. */
   find(request: SipMessage): ProxyPlan | undefined {
     const user = this.#dialled(request);
     const found = this.#targetsOf(user);
@@ -41,7 +41,7 @@ export class FallbackTable {
     const identities = new Map(targets.map(({ uri, identity }) => [uri, identity]));
     return {
       destinations: targets.map(({ uri }) => uri),
-      // What is said in the call goes through us: a carrier talks to nobody else, and phones may not reach it.
+      // Stay in the signalling path: the carrier accepts requests only from us, and phones may not be able to reach it.
       remainInDialog: true,
       followRedirects: true,
       simultaneous: false,
@@ -59,7 +59,10 @@ export class FallbackTable {
     return this.#targets.get(user) ?? (prefix === undefined ? undefined : this.#targets.get(prefix));
   }
 
-  /** Who registered somewhere is called by his Contact there; what was dialled stands in To. */
+  /**
+   * Returns the dialled user. A call on a registered trunk is addressed to our Contact, and the dialled number is in
+   * To.
+   */
   #dialled(request: SipMessage): string {
     const user = userOf(request.requestUri);
     return this.#config.registeredAs.includes(user) ? userOf(request.to.uri) : user;

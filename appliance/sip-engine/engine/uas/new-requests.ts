@@ -1,5 +1,7 @@
-/** New requests on their way to an application: who gets it, who waits for one, and what is answered for nobody. */
-import { refusalStatus, type Wanted } from '../../control/application-router.js';
+/**
+ * Delivers new requests to applications, holds them while an application is expected, and responds if there is none.
+ */
+import { noApplicationStatus, type RouteCriteria } from '../../control/application-router.js';
 import { writeNewRequest } from '../../control/control-reply.js';
 import { instanceOf } from '../../flow/binding-table.js';
 import { ContactClaims } from '../../flow/contact-claims.js';
@@ -10,59 +12,64 @@ import { LimitedLog } from '../../observability/limited-log.js';
 import { Deadline } from '../../transaction/deadline.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import type { ApplicationHeader } from '../application-message.js';
-import { decidePatience } from './decide-timeout.js';
-import { decideRefusal, type Refusal } from './decide-rejection.js';
+import { decideInviteTimeout } from './decide-timeout.js';
+import { decideRejection, type Rejection } from './decide-rejection.js';
 import type { Arrival, EngineApplication, EngineContext, ServerTx } from '../engine-context.js';
 import { kindOf } from '../dialogs/make-dialog.js';
 import type { ServerRequestTable } from './server-request-table.js';
 import { FallbackTable } from './fallback-table.js';
 import type { ServerRequest } from './server-request.js';
 
-/** How a request is to be proxied; see the command `proxy`. */
+/** How to proxy a request; see the `proxy` command. */
 export interface ProxyPlan {
-  /** SIP URIs; at least one. */
+  /** At least one SIP URI. */
   readonly destinations: readonly string[];
   readonly remainInDialog: boolean;
   readonly followRedirects: boolean;
   readonly simultaneous: boolean;
   readonly provisionalTimeoutMs?: number;
   readonly finalTimeoutMs?: number;
-  /** Of a destination: headers in the place of those that the request has. */
+  /** Returns headers that replace the request's own for a given destination. */
   readonly replacing?: (uri: string) => readonly ApplicationHeader[];
-  /** Destinations take the place of any Request-URI, not only of one that names us. */
+  /** Replace any Request-URI with the destination, not only one that addresses this engine. */
   readonly isReaddressed?: boolean;
 }
 
-/** Where a new request goes, decided by somebody outside (request-handler.ts, digest). */
+/** Routing of a new request, as decided by request-handler.ts or digest authentication. */
 export type RequestRouting =
   | { readonly kind: 'route'; readonly tag?: string }
   | { readonly kind: 'application'; readonly application: EngineApplication }
   | { readonly kind: 'proxy'; readonly plan: ProxyPlan }
-  | { readonly kind: 'refuse'; readonly refusal: Refusal };
+  | { readonly kind: 'refuse'; readonly refusal: Rejection };
 
-/** Asked for each new request. `undefined`: the first application that routed its method. */
+/** Called for each new request. `undefined` selects the next application that routes the method. */
 export type RequestGate = (
   request: SipMessage,
   source: SipFlow,
 ) => RequestRouting | undefined | Promise<RequestRouting | undefined>;
 
-/** @param address that the request came from first @returns who has proved to be it */
+/**
+ * Returns the authenticated username of a request.
+ * @param address The request's original source address.
+ */
 export type Identify = (request: SipMessage, address: string) => string | undefined;
 
 export interface Gatekeeper {
   readonly gate?: RequestGate | undefined;
-  /** Absent: nobody is authenticated here, and applications read what peers have written. */
+  /** Absent if the engine does not authenticate. Applications then see the peer's Authorization header unchanged. */
   readonly identify?: Identify | undefined;
 }
 
-/** A phone that is refused one of these asks again after minutes, and its seat is gone for so long. */
+/**
+ * A phone whose REGISTER or SUBSCRIBE is rejected retries only after minutes, and its seat is unavailable until then.
+ */
 const PHONE_VERBS: readonly string[] = ['register', 'subscribe'];
-/** They wait for an application that is expected. */
+/** Requests that wait for an expected application. */
 const WAITING_VERBS: readonly string[] = ['invite', ...PHONE_VERBS];
 
 const DIALOG_METHODS = new Set(['INVITE', 'SUBSCRIBE', 'REFER']);
 
-/** Of calls that exist, whatever the applications have routed. */
+/** Methods for existing calls, which are allowed regardless of the applications' routes. */
 const CALL_METHODS = ['ACK', 'BYE', 'CANCEL', 'PRACK', 'UPDATE'];
 const ROUTED_METHODS = [
   'INVITE',
@@ -76,7 +83,7 @@ const ROUTED_METHODS = [
   'PUBLISH',
 ];
 
-/** Of a phone that nobody was there for. */
+/** Retry-After for a phone's request that no application could take. */
 const RETRY_SECONDS = '5';
 
 function authorizationOf(user: string | undefined): string {
@@ -90,9 +97,9 @@ export class NewRequests {
   readonly #fallback: FallbackTable | undefined;
   readonly #claims: ContactClaims;
   readonly #log: LimitedLog;
-  /** Monotonic ms until which a method may wait for its application to come back, by verb. */
+  /** Per verb, the monotonic time until which requests wait for an application to reconnect. */
   readonly #expectedBack = new Map<string, number>();
-  /** Monotonic ms since when the last one that takes calls is gone; what counts only while there is none. */
+  /** Monotonic time at which the last application for INVITEs disconnected. Relevant only while there is none. */
   #absentSinceMs: number;
   #relayed = 0;
   #onProxy: ((request: ServerRequest, plan: ProxyPlan) => void) | undefined;
@@ -106,16 +113,16 @@ export class NewRequests {
     this.#claims = new ContactClaims(context.bindings, settings.peers ?? []);
     this.#log = new LimitedLog(log, clock);
     this.#absentSinceMs = clock.monotonicMs();
-    // A carrier whose call is refused has the other address, a phone may have none.
+    // At start-up only phone requests wait: a carrier can retry at the other address, but a phone may have no other.
     for (const verb of PHONE_VERBS) this.expectApplication(verb);
   }
 
-  /** Calls that went on without an application, since the start. */
+  /** Number of calls sent to a fallback route since start-up. */
   get relayed(): number {
     return this.#relayed;
   }
 
-  /** Before anything else; the two need each other. */
+  /** Resolves the circular dependency. Must be called first. */
   connect(onProxy: (request: ServerRequest, plan: ProxyPlan) => void): void {
     this.#onProxy = onProxy;
   }
@@ -123,7 +130,7 @@ export class NewRequests {
   onRequest(tx: ServerTx, message: SipMessage, arrival: Arrival): void {
     const { layer, settings, dialogs, records, identities, names } = this.#context;
     const request = this.#table.open(tx, message, arrival, undefined);
-    const refusal = decideRefusal({
+    const refusal = decideRejection({
       request: message,
       isMerged: layer.findMerged(message) !== undefined,
       policy: settings.sessionTimers,
@@ -132,27 +139,27 @@ export class NewRequests {
     });
     const { method } = message;
     const isFull = DIALOG_METHODS.has(method) && dialogs.sizeOf(kindOf(method)) >= settings.dialogsMax;
-    if (refusal !== undefined) this.#table.refuse(request, refusal);
-    else if (isFull) this.#table.refuse(request, { status: 503, reason: 'Service Unavailable' });
+    if (refusal !== undefined) this.#table.reject(request, refusal);
+    else if (isFull) this.#table.reject(request, { status: 503, reason: 'Service Unavailable' });
     else {
       if (message.method === 'INVITE') {
         records.attempt('network', message);
         request.isRecorded = true;
         request.silentSinceMs = this.#context.clock.monotonicMs();
-        this.#table.sayTrying(request);
+        this.#table.sendTrying(request);
       }
-      // The partner's engine has asked for the password.
+      // The partner's engine has already authenticated a relayed request.
       if (request.isRelayed) this.#followRouting(request, undefined);
       else this.#passGate(request, message);
     }
   }
 
-  /** It is gone: for a while the next one is waited for. */
+  /** Makes requests wait a while for the successor of a disconnected application. */
   expectSuccessor(application: EngineApplication): void {
     for (const verb of WAITING_VERBS) if (application.hasRoute(verb)) this.expectApplication(verb);
   }
 
-  /** For a while; its application was on the other node, or has not come yet. */
+  /** Makes requests wait a while for an application that has not connected yet or was on the other node. */
   expectApplication(verb: string): void {
     const { clock, settings } = this.#context;
     const nowMs = clock.monotonicMs();
@@ -160,33 +167,36 @@ export class NewRequests {
     if (verb === 'invite') this.#absentSinceMs = nowMs;
   }
 
-  /** What waits gets the next application, or goes on waiting. */
+  /** Delivers a pending request to the successor, or keeps it waiting if there is none. */
   offerAgain(request: ServerRequest, successor: EngineApplication | undefined): void {
     if (successor === undefined) this.#startDeadline(request, false);
-    else this.give(request, successor);
+    else this.deliver(request, successor);
   }
 
-  /** It waits for its answer, and has a fallback. */
+  /** Checks whether the request is an unanswered initial INVITE with a fallback route. */
   canGoElsewhere(request: ServerRequest): boolean {
     return request.method === 'INVITE' && request.isNew && !request.isAnswered && this.#hasFallback(request);
   }
 
-  /** As if no application answered. */
+  /** Sends the INVITE to its fallback route, as if no application had responded. */
   sendElsewhere(request: ServerRequest): void {
     this.#table.withdraw(request, true);
     this.#relay(request);
   }
 
-  /** An application that hangs while the call rings looks like a person who takes his time, unless it promises to speak again. */
-  awaitNextWord(request: ServerRequest): void {
+  /**
+   * Restarts the fallback timer after a `serving` keepalive. Without it, a hung application could not be distinguished
+   * from a call that is still ringing.
+   */
+  restartFallbackTimer(request: ServerRequest): void {
     const { wheel, settings, identities } = this.#context;
     if (settings.fallback === undefined) return;
-    request.onHeard();
+    request.onApplicationResponded();
     const onDue = new Deadline(() => {
-      // Whoever has the address now has the caller, too.
+      // If the address has moved, the partner now handles the caller.
       if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
     });
-    // In two halves: when the whole machine has stood still, the application has the second one to speak in.
+    // Wait in two halves, so that the application still has the second half if the whole machine stalls.
     const halfMs = settings.fallback.afterMs / 2;
     const onHalf = new Deadline(() => {
       request.deadline = wheel.schedule(halfMs, onDue);
@@ -194,22 +204,22 @@ export class NewRequests {
     request.deadline = wheel.schedule(halfMs, onHalf);
   }
 
-  offer(request: ServerRequest, wanted: Wanted): void {
+  offer(request: ServerRequest, wanted: RouteCriteria): void {
     const { router, clock } = this.#context;
     request.wanted = wanted;
     const application = router.findApplication(wanted);
     const isExpected = (this.#expectedBack.get(wanted.verb) ?? 0) > clock.monotonicMs();
     const mayCome = isExpected || (request.method === 'INVITE' && this.#hasFallback(request));
     if (application === undefined && !mayCome) {
-      this.#refuseForNobody(request);
+      this.#rejectUnrouted(request);
       return;
     }
     router.openTransaction(request.id, application, WAITING_VERBS.includes(wanted.verb) ? wanted : undefined);
     if (application === undefined) this.#startDeadline(request, false);
-    else this.give(request, application);
+    else this.deliver(request, application);
   }
 
-  give(request: ServerRequest, application: EngineApplication): void {
+  deliver(request: ServerRequest, application: EngineApplication): void {
     const { message } = request;
     if (message === undefined || request.isAnswered) return;
     request.deadline?.cancel();
@@ -240,23 +250,26 @@ export class NewRequests {
   #followRouting(request: ServerRequest, routing: RequestRouting | undefined): void {
     if (request.isAnswered) return;
     const verb = request.method.toLowerCase();
-    const refusal = this.#refuseRegistration(request);
+    const refusal = this.#checkRegistration(request);
     if (routing?.kind === 'refuse') {
-      this.#table.refuse(request, routing.refusal);
+      this.#table.reject(request, routing.refusal);
     } else if (refusal !== undefined) {
-      this.#table.refuse(request, refusal);
+      this.#table.reject(request, refusal);
     } else if (routing?.kind === 'proxy') {
       this.#onProxy?.(request, routing.plan);
     } else if (routing?.kind === 'application') {
       this.#context.router.openTransaction(request.id, routing.application);
-      this.give(request, routing.application);
+      this.deliver(request, routing.application);
     } else {
       this.offer(request, routing?.tag === undefined ? { verb } : { verb, tag: routing.tag });
     }
   }
 
-  /** A Contact of somebody else, before an application knows of it and calls there. */
-  #refuseRegistration(request: ServerRequest): Refusal | undefined {
+  /**
+   * Rejects a REGISTER for a Contact that belongs to another party, before an application can learn it and send calls
+   * there.
+   */
+  #checkRegistration(request: ServerRequest): Rejection | undefined {
     const { message, meta, source } = request;
     if (request.method !== 'REGISTER' || message === undefined) return undefined;
     const user = this.#gatekeeper.identify?.(message, meta.address);
@@ -270,22 +283,25 @@ export class NewRequests {
     return isForeign ? { status: 403, reason: 'Contact of somebody else' } : undefined;
   }
 
-  #refuseForNobody(request: ServerRequest): void {
+  #rejectUnrouted(request: ServerRequest): void {
     if (this.#isUnwanted(request)) {
       const headers = [{ name: 'Allow', value: this.#allowed().join(', ') }];
-      this.#table.refuse(request, { status: 405, reason: 'Method Not Allowed', headers });
+      this.#table.reject(request, { status: 405, reason: 'Method Not Allowed', headers });
       return;
     }
-    const status = request.wanted === undefined ? 503 : refusalStatus(request.wanted);
+    const status = request.wanted === undefined ? 503 : noApplicationStatus(request.wanted);
     const reason = status === 503 ? 'Service Unavailable' : 'Temporarily Unavailable';
-    // A carrier would send no call at all for so long (RFC 3261 21.5.4).
-    const mayAskAgain = status === 503 && request.method !== 'INVITE';
-    const headers = mayAskAgain ? [{ name: 'Retry-After', value: RETRY_SECONDS }] : [];
-    this.#table.refuse(request, { status, reason, headers });
+    // No Retry-After for INVITE: a carrier would stop sending all calls for that time (RFC 3261 21.5.4).
+    const mayRetry = status === 503 && request.method !== 'INVITE';
+    const headers = mayRetry ? [{ name: 'Retry-After', value: RETRY_SECONDS }] : [];
+    this.#table.reject(request, { status, reason, headers });
     this.#context.router.closeTransaction(request.id);
   }
 
-  /** The applications are there, and none takes this method: asking again leads nowhere (RFC 3261 8.2.1). */
+  /**
+   * Checks whether applications are connected but none routes this method, so that a retry is pointless (RFC 3261
+   * 8.2.1).
+   */
   #isUnwanted({ method }: ServerRequest): boolean {
     const verb = method.toLowerCase();
     return !WAITING_VERBS.includes(verb) && this.#isRouted('invite') && !this.#isRouted(verb);
@@ -303,13 +319,13 @@ export class NewRequests {
     return !isRelayed && message !== undefined && this.#fallback?.has(message) === true;
   }
 
-  /** @param isHeld an application has it now */
+  /** @param isHeld Whether an application currently has the request. */
   #startDeadline(request: ServerRequest, isHeld: boolean): void {
     const { wheel, settings, clock } = this.#context;
     const nowMs = clock.monotonicMs();
     request.silentSinceMs ??= nowMs;
     const { isRelayed, silentSinceMs } = request;
-    const patience = decidePatience(
+    const timeout = decideInviteTimeout(
       {
         isListed: this.#hasFallback(request),
         isRelayed,
@@ -320,14 +336,14 @@ export class NewRequests {
       { pendingInviteMs: settings.pendingInviteMs, fallbackAfterMs: settings.fallback?.afterMs },
     );
     request.deadline?.cancel();
-    if (patience === undefined) return;
+    if (timeout === undefined) return;
     const onDue = new Deadline(() => {
-      // Refused, he goes on as well: to the other node, or outside.
+      // Even a rejected call continues elsewhere: on the other node or at an external target.
       this.#table.withdraw(request, true);
-      if (patience.then === 'relay') this.#relay(request);
-      else this.#refuseForNobody(request);
+      if (timeout.then === 'relay') this.#relay(request);
+      else this.#rejectUnrouted(request);
     });
-    request.deadline = wheel.schedule(patience.forMs, onDue);
+    request.deadline = wheel.schedule(timeout.forMs, onDue);
   }
 
   #relay(request: ServerRequest): void {

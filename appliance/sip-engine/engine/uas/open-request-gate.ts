@@ -1,4 +1,6 @@
-/** What stands between a new request and the applications: digest authentication, and a service that routes. */
+/**
+ * Sets up the checks between a new request and the applications: digest authentication and external request handlers.
+ */
 import type { Clock } from '../../../../cluster/base/clock.js';
 import type { Log } from '../../../../cluster/base/log.js';
 import type { EngineConfig } from '../../config/engine-config.js';
@@ -18,7 +20,7 @@ export interface RequestGateParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly metrics: { countRefused(reason: string): void };
-  /** Feeds the guard of the transports. */
+  /** Reports a failed authentication to the transport guard. */
   readonly penalise: (address: string) => void;
   readonly vouch: (address: string) => void;
 }
@@ -27,7 +29,7 @@ function refusal(status: number, reason?: string): RequestRouting {
   return { kind: 'refuse', refusal: { status, reason: reason ?? reasonPhrase(status) } };
 }
 
-class OutsideRouting {
+class ExternalRouting {
   readonly #handler: RequestHandler;
   readonly #control: ControlServer;
   readonly #log: Log;
@@ -38,7 +40,7 @@ class OutsideRouting {
     this.#log = log;
   }
 
-  async ask(request: SipMessage, source: SipFlow): Promise<RequestRouting | undefined> {
+  async route(request: SipMessage, source: SipFlow): Promise<RequestRouting | undefined> {
     const { protocol, remoteAddress: address } = source;
     const never = new AbortController().signal;
     return this.#follow(await this.#handler.decide(request, { protocol, address }, never));
@@ -65,7 +67,7 @@ class OutsideRouting {
     }
   }
 
-  /** drachtio-server answers 480 when the application does not take the call (facts: selecting an application). */
+  /** Responds 480 if the application cannot be reached, as drachtio-server does. */
   async #dial({ host, port, isTls }: Extract<RoutingDecision, { kind: 'connect' }>): Promise<RequestRouting> {
     try {
       const application = await this.#control.connectTo(host, port, isTls ? { tls: {} } : {});
@@ -79,7 +81,7 @@ class OutsideRouting {
 
 export interface OpenedGate {
   readonly gatekeeper: Gatekeeper;
-  /** Absent when nobody is authenticated. */
+  /** Absent if digest authentication is not configured. */
   readonly digest?: DigestGate;
 }
 
@@ -93,12 +95,12 @@ export function openRequestGate(parts: RequestGateParts): OpenedGate {
   const routing =
     requestHandlers.length === 0
       ? undefined
-      : new OutsideRouting(new RequestHandler({ handlers: requestHandlers, clock, log }), control, log);
+      : new ExternalRouting(new RequestHandler({ handlers: requestHandlers, clock, log }), control, log);
   if (digest === undefined && routing === undefined) return { gatekeeper: {} };
   const gate: RequestGate = (request, source) => {
-    const refused = digest?.refuse(request, source);
+    const refused = digest?.check(request, source);
     if (refused !== undefined) return { kind: 'refuse', refusal: refused };
-    return routing?.ask(request, source);
+    return routing?.route(request, source);
   };
   if (digest === undefined) return { gatekeeper: { gate } };
   const identify = (request: SipMessage, address: string): string | undefined =>

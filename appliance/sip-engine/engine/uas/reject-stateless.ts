@@ -1,7 +1,7 @@
 /**
- * Answers without a transaction (RFC 3261 8.2.7), so that it costs nothing to be asked rubbish. What of the request
- * cannot be read goes back as it came, or is left out where it is missing; then the answer goes to where the request
- * came from. Never throws: a view of such a request does, and its sender would write our log.
+ * Rejects requests without a transaction (RFC 3261 8.2.7), so that garbage consumes no state. Unparsable headers are
+ * echoed unchanged and missing ones are omitted; without a usable Via the response goes to the source address. Never
+ * throws, because a sender could otherwise flood the log.
  */
 import { MessageBuilder } from '../../message/message-builder.js';
 import { parseSipMessage } from '../../message/parse-sip-message.js';
@@ -11,12 +11,12 @@ import { findStampedVia } from '../../message/via-header.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import { buildResponse, type ResponsePlan } from './build-response.js';
 
-export interface StatelessRefusal {
+export interface StatelessRejection {
   readonly bytes: Buffer;
   readonly flow: SipFlow;
 }
 
-/** Where the response to a request goes (RFC 3261 18.2.2, RFC 3581 4): not always where it came from. */
+/** Returns the flow for responses to a request, which may differ from its source (RFC 3261 18.2.2, RFC 3581 4). */
 export function responseFlow(request: SipMessage, flow: SipFlow): SipFlow {
   if (flow.protocol !== 'udp') return flow;
   const { via } = request;
@@ -34,11 +34,11 @@ function stamped(message: SipMessage, flow: SipFlow): SipMessage {
   return read.kind === 'message' ? read.message : message;
 }
 
-export function refuseStateless(
+export function rejectStateless(
   message: SipMessage,
   flow: SipFlow,
   plan: Pick<ResponsePlan, 'status' | 'reason' | 'headers' | 'toTag'>,
-): StatelessRefusal {
+): StatelessRejection {
   const request = stamped(message, flow);
   const hasReadableTo = ignoringSyntax(() => request.to) !== undefined;
   return {

@@ -1,7 +1,8 @@
 /**
- * What the engine writes into a request that it hands to its partner: where it came from, with a proof. The partner's
- * application sees the caller by it and not us, nobody is asked for a password twice, and the request is not handed
- * back. Both engines need the same `proxyKeyFile`; without it a relayed request is one of a stranger.
+ * The signed header that the engine adds to a request it relays to its partner, naming the original source. It lets the
+ * partner's application see the real caller, avoids a second authentication, and stops the request from being relayed
+ * back. Both engines need the same `proxyKeyFile`; otherwise a relayed request is treated as coming from an unknown
+ * source.
  */
 import type { SipMessage } from '../../message/sip-message.js';
 import type { ProxyKey } from '../../proxy/proxy-key.js';
@@ -19,19 +20,19 @@ export class RelayMark {
     this.#key = key;
   }
 
-  /** @param uri the Request-URI that the partner gets: the mark is of no use for another number */
+  /** @param uri The Request-URI sent to the partner. The signature is not valid for any other number. */
   make(request: SipMessage, uri: string, { protocol, remoteAddress, remotePort }: Origin): ApplicationHeader {
     const origin = `${protocol} ${remoteAddress} ${String(remotePort)}`;
     return { name: NAME, value: `${origin} ${this.#key.originProof(originParts(request, uri, origin))}` };
   }
 
-  /** @returns undefined for one that came by itself, whatever it says */
+  /** @returns The original source, or undefined if the header is missing or its signature is invalid. */
   findOrigin(request: SipMessage): Origin | undefined {
     const value = request.header(NAME);
     if (value === undefined) return undefined;
     const [protocol = '', remoteAddress = '', port = '', proof = ''] = value.split(' ');
     const parts = originParts(request, request.requestUri, `${protocol} ${remoteAddress} ${port}`);
-    // What is proved was written by `make`.
+    // A valid signature means that `make` wrote these values.
     return this.#key.isOriginProof(proof, parts)
       ? { protocol: protocol as SipProtocol, remoteAddress, remotePort: Number(port) }
       : undefined;

@@ -1,6 +1,7 @@
 /**
- * Reliable provisional responses of one INVITE (RFC 3262 3): one at a time, sent again until its PRACK comes; what
- * follows waits its turn, also a 2xx when the one under way carries a session description.
+ * Sends the reliable provisional responses of one INVITE (RFC 3262 3). Only one is outstanding at a time, and it is
+ * retransmitted until its PRACK arrives. Later responses are queued, including a 2xx if the outstanding response
+ * carries SDP.
  */
 import type { RAck } from '../../message/header-values.js';
 import { ResponseRepeater } from '../../dialog/response-repeater.js';
@@ -18,14 +19,14 @@ export interface ReliableProvisionalsOptions {
   readonly firstRSeq: number;
   readonly inviteSeq: number;
   readonly send: (bytes: Buffer) => void;
-  /** No PRACK came: the INVITE is to be refused (5xx). */
+  /** Called if no PRACK arrives. The INVITE must then be rejected with a 5xx. */
   readonly onGivenUp: () => void;
 }
 
 export class ReliableProvisionals {
   readonly #options: ReliableProvisionalsOptions;
   readonly #waiting: (() => void)[] = [];
-  /** A 2xx. */
+  /** The deferred 2xx. */
   #held: (() => void) | undefined;
   #nextRSeq: number;
   #unacknowledged: Unacknowledged | undefined;
@@ -41,8 +42,8 @@ export class ReliableProvisionals {
   }
 
   /**
-   * @param begin makes and sends the response with the RSeq that it is given, now or when its turn has come
-   * @returns nothing is sent yet when it has to wait
+   * Sends a reliable provisional response now, or queues it behind an unacknowledged one.
+   * @param begin Builds and sends the response with the given RSeq. Returns undefined if it sent nothing.
    */
   provide(begin: (rseq: number) => { readonly bytes: Buffer; readonly hasBody: boolean } | undefined): void {
     const run = (): void => {
@@ -55,13 +56,13 @@ export class ReliableProvisionals {
     this.#inTurn(run);
   }
 
-  /** Runs when no response with a session description waits for its PRACK, or another final response was quicker. */
+  /** Calls `run` once no response with SDP awaits its PRACK, or when another final response has been sent first. */
   afterPrack(run: () => void): void {
     this.#held = run;
     if (!this.holdsSuccess) this.#release();
   }
 
-  /** @returns whether it acknowledges what is under way; a PRACK for anything else gets 481 */
+  /** @returns Whether the PRACK matches the outstanding response. Any other PRACK gets 481. */
   acknowledge(rack: RAck): boolean {
     const pending = this.#unacknowledged;
     const isRight =
@@ -72,13 +73,13 @@ export class ReliableProvisionals {
     return true;
   }
 
-  /** After the PRACK has been dealt with. */
+  /** Sends the queued responses. Call it after the PRACK has been processed. */
   runWaiting(): void {
     while (this.#unacknowledged === undefined && this.#waiting.length > 0) this.#waiting.shift()?.();
     if (!this.holdsSuccess) this.#release();
   }
 
-  /** The INVITE has its final response: nothing is repeated, but a PRACK on its way is still right. */
+  /** Stops retransmitting once the INVITE has its final response. A PRACK in flight is still accepted. */
   stop(): void {
     this.#unacknowledged?.repeater.stop();
     this.#waiting.length = 0;

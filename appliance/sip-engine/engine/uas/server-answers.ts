@@ -1,4 +1,4 @@
-/** What applications answer to requests from the network: responses, the dialogs they make, and what keeps them up. */
+/** Sends applications' responses to incoming requests, and creates and maintains the resulting dialogs. */
 import type { SipResponseCommand } from '../../control/control-command.js';
 import { writeNok, writeResponseEcho, type AnswerIds } from '../../control/control-reply.js';
 import { CONTROL_TEXTS } from '../../control/control-texts.js';
@@ -27,14 +27,17 @@ import { ReliableProvisionals } from './reliable-provisionals.js';
 import type { ServerRequest } from './server-request.js';
 import type { ServerRequests } from './server-requests.js';
 
-/** Responses to these refresh the target or make a dialog, so they say where we are (RFC 3261 12.1.1, RFC 3311 5.2). */
+/**
+ * Responses to these methods create a dialog or refresh its target, so they need a Contact (RFC 3261 12.1.1, RFC 3311
+ * 5.2).
+ */
 const WITH_CONTACT = new Set(['INVITE', 'SUBSCRIBE', 'UPDATE', 'REFER', 'NOTIFY']);
-/** RFC 3261 10.2.1.1: of a registration for which nobody says how long. */
+/** Default duration of a registration without an expiry (RFC 3261 10.2.1.1). */
 const REGISTER_SECONDS = 3600;
-/** Phones that register anew just when the old registration ends are reached all the time. */
+/** Grace period that keeps a phone reachable if it re-registers just as its registration expires. */
 const LATE_REGISTER_MS = 15_000;
 
-/** One answer on its way. */
+/** A response being processed. */
 interface Answer {
   readonly application: EngineApplication;
   readonly ids: AnswerIds;
@@ -59,37 +62,37 @@ export class ServerAnswers {
 
   answer(application: EngineApplication, command: SipResponseCommand): void {
     const ids = { messageId: application.newMessageId(), requestId: command.id };
-    const said = parseApplicationMessage(command.text);
-    const request = this.#findAnswered(command.transactionId, said);
+    const supplied = parseApplicationMessage(command.text);
+    const request = this.#findAnswered(command.transactionId, supplied);
     const message = request?.message;
     if (request === undefined || message === undefined || request.isAnswered) {
-      application.send(writeNok(ids, refusalText(said)));
+      application.send(writeNok(ids, refusalText(supplied)));
       return;
     }
-    const problem = findProblem(said);
+    const problem = findProblem(supplied);
     if (problem !== undefined) {
       application.send(writeNok(ids, problem));
       return;
     }
-    request.onHeard();
-    this.#takeTag(request, said);
+    request.onApplicationResponded();
+    this.#takeTag(request, supplied);
     if (request.dialog !== undefined) this.#keeper.bind(request.dialog, application);
-    const headers = wireHeaders(said.headers, this.#context.identities.of(request.source));
-    const { status, reason, body } = said;
+    const headers = wireHeaders(supplied.headers, this.#context.identities.of(request.source));
+    const { status, reason, body } = supplied;
     this.#route({ application, ids, request, message, status, reason, headers, body });
   }
 
-  /** An UPDATE before the answer to its INVITE is answered under the name of that INVITE; CSeq tells. */
-  #findAnswered(transactionId: string, said: ApplicationMessage): ServerRequest | undefined {
+  /** The response to an early UPDATE arrives under its INVITE's transaction ID; the CSeq method distinguishes them. */
+  #findAnswered(transactionId: string, supplied: ApplicationMessage): ServerRequest | undefined {
     const request = this.#requests.find(transactionId);
-    const isForUpdate = (findApplicationHeader(said, 'CSeq') ?? '').endsWith(' UPDATE');
+    const isForUpdate = (findApplicationHeader(supplied, 'CSeq') ?? '').endsWith(' UPDATE');
     return request?.method === 'INVITE' && isForUpdate ? request.pendingUpdate : request;
   }
 
-  /** The application may choose the To tag, as long as nobody has seen another one. */
-  #takeTag(request: ServerRequest, said: ApplicationMessage): void {
+  /** Lets the application choose the To tag, unless a dialog already exists. */
+  #takeTag(request: ServerRequest, supplied: ApplicationMessage): void {
     if (!request.isNew || request.dialog !== undefined) return;
-    const to = findApplicationHeader(said, 'To');
+    const to = findApplicationHeader(supplied, 'To');
     const tag = to === undefined ? undefined : tagOf(to);
     if (tag !== undefined) request.localTag = tag;
   }
@@ -104,12 +107,12 @@ export class ServerAnswers {
 
   #provisional(answer: Answer): void {
     const { headers, message } = answer;
-    const isAsked = headers.some(
+    const isRequested = headers.some(
       ({ name, value }) => name === 'Require' && value.toLowerCase().includes('100rel'),
     );
-    if (isAsked && !knows100rel(message))
+    if (isRequested && !supports100rel(message))
       answer.application.send(writeNok(answer.ids, CONTROL_TEXTS.peerLacks100rel));
-    else if (isAsked) this.#provisionalReliably(answer);
+    else if (isRequested) this.#provisionalReliably(answer);
     else if (mustBeReliable(answer))
       this.#provisionalReliably({ ...answer, headers: [...headers, { name: 'Require', value: '100rel' }] });
     else {
@@ -149,7 +152,7 @@ export class ServerAnswers {
   #success(answer: Answer): void {
     const { request } = answer;
     if (request.reliable?.holdsSuccess === true) {
-      // RFC 3262 3: an answer that waits for its PRACK must not be overtaken by the 2xx.
+      // RFC 3262 3: the 2xx must not overtake an SDP answer that awaits its PRACK.
       request.reliable.afterPrack(() => {
         if (request.isAnswered)
           answer.application.send(writeNok(answer.ids, CONTROL_TEXTS.unknownTransaction));
@@ -163,15 +166,15 @@ export class ServerAnswers {
     this.#requests.settle(request);
     if (request.isNew) dialog.state = 'confirmedNoAck';
     this.#learn(answer, dialog, timer);
-    this.#keeper.awaitAck(dialog, this.#underWay(request, bytes, answer.message));
+    this.#keeper.awaitAck(dialog, this.#pendingSuccess(request, bytes, answer.message));
     this.#keeper.publish(dialog);
     this.#context.publisher.beforeSuccess(() => {
       this.#sendSuccess(answer, dialog, bytes);
     });
   }
 
-  #underWay(request: ServerRequest, bytes: Buffer, message: SipMessage) {
-    // The ACK of a re-INVITE has a name of its own, that of the first INVITE has the INVITE's (facts: identifiers).
+  #pendingSuccess(request: ServerRequest, bytes: Buffer, message: SipMessage) {
+    // The ACK of a re-INVITE gets its own transaction ID; the initial ACK uses the INVITE's.
     const transactionId = request.isNew ? request.id : this.#context.names.id();
     return { seq: message.cseq.number, bytes, flow: request.tx.flow, transactionId };
   }
@@ -189,7 +192,7 @@ export class ServerAnswers {
     request.forgetMessage();
   }
 
-  /** The caller ended the dialog while its 2xx waited for the partner: the INVITE needs its end, too (15.1.2). */
+  /** Responds 487 to an INVITE whose caller ended the dialog while the 2xx was waiting for the partner (15.1.2). */
   #terminate({ request, message }: Answer): void {
     const plan = { request: message, status: 487, reason: 'Request Terminated', toTag: request.localTag };
     request.tx.respond(487, buildResponse(plan));
@@ -214,7 +217,7 @@ export class ServerAnswers {
     this.#echo(answer, bytes, this.#echoedDialogId(request));
     if (!isFinal) return;
     if (isSuccess) this.#afterSuccess(answer, bytes, dialogBefore, timer);
-    if (request.method === 'INVITE') this.#afterRefusal(answer, bytes);
+    if (request.method === 'INVITE') this.#afterRejection(answer, bytes);
     request.forgetMessage();
   }
 
@@ -233,7 +236,7 @@ export class ServerAnswers {
     }
   }
 
-  /** drachtio-server shows none for the answer to a BYE, whose dialog is gone. */
+  /** drachtio-server omits the dialog ID for the response to a BYE, whose dialog has ended. */
   #echoedDialogId(request: ServerRequest): string {
     return request.dialog === undefined || request.dialog.isOver ? '' : request.dialog.id;
   }
@@ -250,8 +253,8 @@ export class ServerAnswers {
     if (isLast && dialog.kind === 'SUBSCRIBE') this.#keeper.end(dialog);
   }
 
-  #afterRefusal({ request, message }: Answer, bytes: Buffer): void {
-    this.#requests.onRefused(request, message, bytes);
+  #afterRejection({ request, message }: Answer, bytes: Buffer): void {
+    this.#requests.onRejected(request, message, bytes);
     if (!request.isNew) return;
     this.#context.records.stop('application', 'call-rejected', bytes);
     if (request.dialog?.state === 'early') this.#keeper.end(request.dialog);
@@ -260,7 +263,7 @@ export class ServerAnswers {
   #ensureEarly(answer: Answer): void {
     const { request } = answer;
     const dialog = request.dialog ?? this.#makeDialog(answer, 'early');
-    this.#learnOurs(answer, dialog);
+    this.#recordLocalSdp(answer, dialog);
     this.#keeper.publish(dialog);
     this.#requests.publishInvite(request);
   }
@@ -292,21 +295,21 @@ export class ServerAnswers {
     );
   }
 
-  /** An answer may be given in a provisional response, and the 2xx say nothing more (RFC 3262 5). */
-  #learnOurs({ headers, body }: Answer, dialog: Dialog): void {
+  /** Records the local SDP. The answer may be in a provisional response and absent from the 2xx (RFC 3262 5). */
+  #recordLocalSdp({ headers, body }: Answer, dialog: Dialog): void {
     dialog.localSdp = describeBody(headers, body) ?? dialog.localSdp;
   }
 
-  /** What a 2xx agrees on: session, timer, and where the peer is now. */
+  /** Records what a 2xx negotiates: SDP, session timer and remote target. */
   #learn(answer: Answer, dialog: Dialog, timer: SessionTimerAnswer | undefined): void {
     const { request, message, headers } = answer;
     const { settings, clock } = this.#context;
-    this.#learnOurs(answer, dialog);
+    this.#recordLocalSdp(answer, dialog);
     dialog.remoteSdp = findDescription(message) ?? dialog.remoteSdp;
     const contact = findApplicationHeader({ headers }, 'Contact');
     if (contact !== undefined) dialog.localContact = contact;
     if (!request.isNew) refreshTarget(dialog, message, request.source, settings.natDetection);
-    // The last 2xx counts: one without a timer ends the timer (RFC 4028 7.2).
+    // The latest 2xx applies: without Session-Expires it stops the timer (RFC 4028 7.2).
     const started = timer && startTimer(timer.interval, timer.refresher === 'uas', clock.wallMs());
     this.#keeper.setSessionTimer(dialog, started);
     if (request.method === 'INVITE') dialog.inviteSeq = message.cseq.number;
@@ -350,17 +353,17 @@ export class ServerAnswers {
     application.send(writeResponseEcho(ids, { meta, transactionId: request.id, dialogId, sip: bytes }));
   }
 
-  /** Which way the phone that registered is reached: the Contacts that the application lets stand (RFC 3261 10.3). */
+  /** Stores a binding and its flow for each Contact that the application accepted in a REGISTER (RFC 3261 10.3). */
   #learnBindings(request: ServerRequest, message: SipMessage, bytes: Buffer): void {
     const response = parseOwnMessage(bytes);
     const { bindings, publisher } = this.#context;
-    const asked = ignoringSyntax(() => message.contacts) ?? [];
-    if (asked === '*') {
+    const requested = ignoringSyntax(() => message.contacts) ?? [];
+    if (requested === '*') {
       this.#forgetBindings(request.source);
       return;
     }
     const granted = ignoringSyntax(() => response.contacts) ?? [];
-    for (const { uri, params } of asked) {
+    for (const { uri, params } of requested) {
       const echoed = granted === '*' ? undefined : granted.find((one) => one.uri === uri);
       const seconds =
         secondsOf(echoed?.params['expires']) ??
@@ -378,14 +381,14 @@ export class ServerAnswers {
     }
   }
 
-  /** All that came this way: the phone takes itself off (RFC 3261 10.2.2). */
+  /** Handles `Contact: *` by removing all bindings registered from this source (RFC 3261 10.2.2). */
   #forgetBindings(source: SipFlow): void {
     const { bindings } = this.#context;
-    const isSameWay = ({ flow }: Binding): boolean =>
+    const isSameSource = ({ flow }: Binding): boolean =>
       flow.protocol === source.protocol &&
       flow.remoteAddress === source.remoteAddress &&
       flow.remotePort === source.remotePort;
-    for (const binding of [...bindings].filter(isSameWay))
+    for (const binding of [...bindings].filter(isSameSource))
       bindings.remove(binding.contact, binding.addressId);
   }
 
@@ -400,7 +403,7 @@ export class ServerAnswers {
     return {
       contact,
       addressId: request.addressId,
-      flow: wayTo(contact, request.source),
+      flow: flowToContact(contact, request.source),
       expiresWallMs: this.#context.clock.wallMs() + seconds * 1000 + LATE_REGISTER_MS,
       ...(instance === undefined ? {} : { instance }),
       ...(regId === undefined ? {} : { regId }),
@@ -410,44 +413,46 @@ export class ServerAnswers {
 }
 
 /**
- * A phone may send its datagrams from another port than the one it listens at, which is that of its Contact (RFC 3261
- * 16.6, 18.1.1). Behind a NAT, where the hosts differ, only the port that it sends from leads to it.
+ * Returns the flow to a registered Contact. A phone may send from one UDP port and listen on the one in its Contact
+ * (RFC 3261 16.6, 18.1.1). Behind NAT, where the hosts differ, only the source port reaches it.
  */
-function wayTo(contact: string, source: SipFlow): SipFlow {
+function flowToContact(contact: string, source: SipFlow): SipFlow {
   const uri = ignoringSyntax(() => parseSipUri(contact));
-  const isThere =
+  const isSameAddress =
     source.protocol === 'udp' && uri !== undefined && isSameHost(uri.host, source.remoteAddress);
-  return isThere ? { ...source, remotePort: uri.port ?? 5060 } : source;
+  return isSameAddress ? { ...source, remotePort: uri.port ?? 5060 } : source;
 }
 
 function secondsOf(value: string | true | undefined): number | undefined {
   return typeof value === 'string' && /^[0-9]{1,9}$/.test(value) ? Number(value) : undefined;
 }
 
-function refusalText(said: ApplicationMessage): string {
-  const isForCancel = (findApplicationHeader(said, 'CSeq') ?? '').endsWith(' CANCEL');
+function refusalText(supplied: ApplicationMessage): string {
+  const isForCancel = (findApplicationHeader(supplied, 'CSeq') ?? '').endsWith(' CANCEL');
   return isForCancel ? CONTROL_TEXTS.cancelIsAnswered : CONTROL_TEXTS.unknownTransaction;
 }
 
-function findProblem(said: ApplicationMessage): string | undefined {
-  const { status, startLine } = said;
+function findProblem(supplied: ApplicationMessage): string | undefined {
+  const { status, startLine } = supplied;
   const isStatus = Number.isInteger(status) && status >= 100 && status <= 699;
   return isStatus ? undefined : `not a SIP status: ${startLine}`;
 }
 
-function knows100rel(invite: SipMessage): boolean {
+function supports100rel(invite: SipMessage): boolean {
   return invite.supported.includes('100rel') || invite.require.includes('100rel');
 }
 
 /**
- * The caller takes no others (RFC 3262 3). One whom an engine before this one has answered counts on from its RSeq, which nobody
- * here knows, and would take no new one.
+ * Checks whether the caller requires reliable provisional responses (RFC 3262 3). The exception is an early dialog from
+ * a previous engine: the caller expects the next RSeq, which is unknown here, and would ignore a new sequence.
  */
 function mustBeReliable({ request: { dialog, reliable }, message }: Answer): boolean {
   return message.require.includes('100rel') && (dialog === undefined || reliable !== undefined);
 }
 
-/** Of its 2xx: NOTIFYs follow (RFC 6665 4.2.1), but for a REFER whose outcome is not told (RFC 4488 4). */
+/**
+ * Checks whether a 2xx creates a subscription (RFC 6665 4.2.1). A REFER with `Refer-Sub: false` does not (RFC 4488 4).
+ */
 function makesSubscription({ request: { method }, headers }: Answer): boolean {
   if (method !== 'REFER') return method === 'SUBSCRIBE';
   return findApplicationHeader({ headers }, 'Refer-Sub')?.trim().toLowerCase() !== 'false';

@@ -1,5 +1,5 @@
-/** A request from the network that an application has to answer, for as long as its transaction lives. */
-import type { Wanted } from '../../control/application-router.js';
+/** An incoming request that an application must answer. It lives as long as its transaction. */
+import type { RouteCriteria } from '../../control/application-router.js';
 import type { WireMeta } from '../../control/control-reply.js';
 import type { Dialog } from '../../dialog/dialog.js';
 import type { SipMessage } from '../../message/sip-message.js';
@@ -8,24 +8,24 @@ import type { SipFlow } from '../../transport/sip-flow.js';
 import type { ServerTx } from '../engine-context.js';
 import type { ReliableProvisionals } from './reliable-provisionals.js';
 
-/** Whoever answers a request in the place of its application (proxy/). */
+/** The proxy that handles a request instead of an application (proxy/). */
 export interface RequestProxy {
-  /** @param cancel as it came */
+  /** @param cancel The CANCEL as received. */
   cancel(cancel: SipMessage): void;
 }
 
 export interface ServerRequestOptions {
-  /** How applications name it. */
+  /** The ID that applications use. */
   readonly id: string;
   readonly tx: ServerTx;
   readonly message: SipMessage;
-  /** Where it really came from; responses go where its Via says. */
+  /** The actual source. Responses follow the Via instead. */
   readonly source: SipFlow;
   readonly meta: WireMeta;
   readonly addressId: string;
   readonly localTag: string;
   readonly dialog?: Dialog;
-  /** By the partner's engine, whose application is silent. */
+  /** Relayed by the partner's engine because its application did not respond. */
   readonly isRelayed?: boolean;
 }
 
@@ -33,32 +33,34 @@ export class ServerRequest {
   readonly id: string;
   readonly tx: ServerTx;
   readonly method: string;
-  /** Of a request that was not in a dialog when it came. */
+  /** The request was not in a dialog when it arrived. */
   readonly isNew: boolean;
   readonly source: SipFlow;
   readonly meta: WireMeta;
   readonly addressId: string;
   readonly isRelayed: boolean;
-  /** To tag of our responses; an application may choose another one before the first. */
+  /** To tag of our responses. An application may replace it before the first one. */
   localTag: string;
   dialog: Dialog | undefined;
-  /** A final response is decided on: nobody may give another one. */
+  /** A final response has been chosen, and no other may be sent. */
   isAnswered = false;
-  /** Its call record has begun and needs an end. */
+  /** A CDR attempt was emitted and still needs its stop event. */
   isRecorded = false;
-  /** Of an INVITE, once a reliable provisional response was sent. */
+  /** Set for an INVITE once a reliable provisional response has been sent. */
   reliable: ReliableProvisionals | undefined;
-  /** An UPDATE inside the early dialog, which the application answers under this id (facts: UPDATE). */
+  /** An UPDATE in the early dialog, which the application answers under this request's ID. */
   pendingUpdate: ServerRequest | undefined;
-  /** Of a REGISTER: who has proved to be it. */
+  /** The authenticated user of a REGISTER. */
   user: string | undefined;
-  /** What it needs, while it can still go to another application. */
-  wanted: Wanted | undefined;
-  /** Of a proxied one, which is settled: its targets answer it. */
+  /** Routing criteria, used while the request can still go to another application. */
+  wanted: RouteCriteria | undefined;
+  /** Set for a proxied request. It counts as settled because its targets answer it. */
   proxy: RequestProxy | undefined;
-  /** Runs while no application has it; of one with a fallback, while a word of an application is due. */
+  /**
+   * Runs while the request has no application or, with a fallback route, while a response from the application is due.
+   */
   deadline: WheelTimer | undefined;
-  /** Monotonic ms since when no application has said anything; undefined: one has. */
+  /** Monotonic time since which no application has responded. Undefined once one has. */
   silentSinceMs: number | undefined;
   #message: SipMessage | undefined;
 
@@ -76,18 +78,18 @@ export class ServerRequest {
     this.#message = options.message;
   }
 
-  /** Undefined after the final response: its bytes are all that is needed then. */
+  /** Undefined after the final response, when only the response bytes are still needed. */
   get message(): SipMessage | undefined {
     return this.#message;
   }
 
-  /** By an application. */
-  onHeard(): void {
+  /** Records that an application has responded. */
+  onApplicationResponded(): void {
     this.silentSinceMs = undefined;
     this.deadline?.cancel();
   }
 
-  /** No other final response will be sent. */
+  /** Ensures that no other final response is sent. */
   settle(): void {
     this.isAnswered = true;
     this.deadline?.cancel();

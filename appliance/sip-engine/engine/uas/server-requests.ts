@@ -1,8 +1,8 @@
 /**
- * Requests from the network on their way to an application: new ones (new-requests.ts), those in dialogs
- * (dialog-requests.ts), CANCEL. What applications answer is in server-answers.ts.
+ * Routes incoming requests to applications: new requests (new-requests.ts), in-dialog requests (dialog-requests.ts) and
+ * CANCEL. Applications' responses are handled in server-answers.ts.
  *
- * Invariant: each request gets a final response within `pendingInviteMs` after its last application is gone.
+ * Invariant: each request gets a final response within `pendingInviteMs` after its last application disconnects.
  */
 import type { FallbackCommand } from '../../control/control-command.js';
 import { writeDialogMessage, writeNok, writeOk } from '../../control/control-reply.js';
@@ -11,7 +11,7 @@ import type { Dialog } from '../../dialog/dialog.js';
 import { canonicalText } from '../../message/canonical-text.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import type { StopReason } from '../cdr-events.js';
-import type { Refusal } from './decide-rejection.js';
+import type { Rejection } from './decide-rejection.js';
 import type { DialogKeeper } from '../dialogs/dialog-keeper.js';
 import { DialogRequests, NOT_FOUND, TERMINATED } from '../dialogs/dialog-requests.js';
 import {
@@ -28,19 +28,19 @@ import type { ServerRequest } from './server-request.js';
 export class ServerRequests {
   readonly #context: EngineContext;
   readonly #table: ServerRequestTable;
-  readonly #news: NewRequests;
+  readonly #newRequests: NewRequests;
   readonly #inDialogs: DialogRequests;
 
   constructor(context: EngineContext, keeper: DialogKeeper, gatekeeper: Gatekeeper) {
     this.#context = context;
     this.#table = new ServerRequestTable(context, keeper);
-    this.#news = new NewRequests(context, this.#table, gatekeeper);
-    this.#inDialogs = new DialogRequests({ context, keeper, table: this.#table, news: this.#news });
+    this.#newRequests = new NewRequests(context, this.#table, gatekeeper);
+    this.#inDialogs = new DialogRequests({ context, keeper, table: this.#table, news: this.#newRequests });
   }
 
-  /** Before anything else; the two need each other. */
+  /** Resolves the circular dependency. Must be called first. */
   connect(onProxy: (request: ServerRequest, plan: ProxyPlan) => void): void {
-    this.#news.connect(onProxy);
+    this.#newRequests.connect(onProxy);
   }
 
   find(transactionId: string): ServerRequest | undefined {
@@ -52,7 +52,7 @@ export class ServerRequests {
   }
 
   onRequest(tx: ServerTx, message: SipMessage, arrival: Arrival): void {
-    if (message.to.tag === undefined) this.#news.onRequest(tx, message, arrival);
+    if (message.to.tag === undefined) this.#newRequests.onRequest(tx, message, arrival);
     else this.#inDialogs.onRequest(tx, message, arrival, message.to.tag);
   }
 
@@ -69,11 +69,11 @@ export class ServerRequests {
     }
     this.#table.respond(tx, message, { status: 200, reason: 'OK' }, invite.localTag);
     invite.proxy?.cancel(message);
-    // Answered already: it has no effect (RFC 3261 9.2); the caller will end the call with BYE.
+    // A CANCEL after the final response has no effect (RFC 3261 9.2); the caller will send a BYE.
     if (invite.isAnswered) return;
     const dialogId = invite.dialog?.id ?? '';
     const owner = this.#context.router.findTransactionOwner(invite.id);
-    this.refuse(invite, TERMINATED, 'call-canceled');
+    this.reject(invite, TERMINATED, 'call-canceled');
     if (owner === undefined) return;
     const notice = {
       meta: arrivalMeta(arrival),
@@ -84,69 +84,74 @@ export class ServerRequests {
     owner.send(writeDialogMessage(owner.newMessageId(), notice));
   }
 
-  /** The ACK for a 2xx. */
+  /** Handles the ACK for a 2xx. */
   onAck(ack: SipMessage, arrival: Arrival): void {
     this.#inDialogs.onAck(ack, arrival);
   }
 
-  /** Calls that went on without an application, since the start. */
+  /** Number of calls sent to a fallback route since start-up. */
   get relayed(): number {
-    return this.#news.relayed;
+    return this.#newRequests.relayed;
   }
 
   onTerminated(tx: ServerTx): void {
     this.#table.onTerminated(tx);
   }
 
-  /** An application may take what waits now. */
+  /** Delivers waiting requests now that an application is available. */
   onApplicationReady(): void {
     for (const id of this.#context.router.waitingRequests) {
       const request = this.find(id);
       const successor = request && this.#findSuccessor(request);
-      if (request !== undefined && successor !== undefined) this.#news.give(request, successor);
+      if (request !== undefined && successor !== undefined) this.#newRequests.deliver(request, successor);
     }
     this.#inDialogs.onApplicationReady();
   }
 
-  /** What waits for its answer goes to the next one, what it had half answered is given up. */
+  /** Passes a disconnected application's pending requests to a successor and fails those that cannot be redelivered. */
   onApplicationGone(application: EngineApplication): void {
     const { router } = this.#context;
-    this.#news.expectSuccessor(application);
+    this.#newRequests.expectSuccessor(application);
     const loss = router.remove(application);
     for (const id of loss.pendingRequests) {
       const request = this.find(id);
-      if (request !== undefined) this.#news.offerAgain(request, this.#findSuccessor(request));
+      if (request !== undefined) this.#newRequests.offerAgain(request, this.#findSuccessor(request));
     }
     for (const id of loss.lostTransactions) this.#onLost(id);
   }
 
-  /** Where nobody else could serve it, the application keeps it. */
+  /** Handles `elsewhere` and `serving`. Without a fallback route, the application keeps the call. */
   onFallback(application: EngineApplication, { id, type, transactionId }: FallbackCommand): void {
     const request = this.find(transactionId);
-    const hasWay = request !== undefined && this.#news.canGoElsewhere(request);
-    if (hasWay && type === 'elsewhere') this.#news.sendElsewhere(request);
-    else if (hasWay) this.#news.awaitNextWord(request);
+    const hasFallback = request !== undefined && this.#newRequests.canGoElsewhere(request);
+    if (hasFallback && type === 'elsewhere') this.#newRequests.sendElsewhere(request);
+    else if (hasFallback) this.#newRequests.restartFallbackTimer(request);
     const ids = { messageId: application.newMessageId(), requestId: id };
-    application.send(hasWay ? writeOk(ids) : writeNok(ids, CONTROL_TEXTS.nowhereElse));
+    application.send(hasFallback ? writeOk(ids) : writeNok(ids, CONTROL_TEXTS.nowhereElse));
   }
 
-  /** The partner has the address: that applications here say no more of its callers is no fault. */
-  leaveWaiting(addressId: string): void {
+  /**
+   * Stops the keepalive timers of INVITEs whose address moved to the partner. Local applications are no longer expected
+   * to respond.
+   */
+  stopPendingTimers(addressId: string): void {
     for (const request of this.#table.waitingAt(addressId))
       if (request.silentSinceMs === undefined) request.deadline?.cancel();
   }
 
-  /** The partner has the address, and has read what waited here: nobody is told, nothing is sent. */
+  /** Silently drops pending INVITEs that the partner has imported along with the address. */
   forgetWaiting(addressId: string, leftWallMs: number): void {
     for (const { tx, meta } of this.#table.waitingAt(addressId)) if (meta.atMs <= leftWallMs) tx.abandon();
   }
 
-  /** The address is here again, and whoever had let go of its callers is asked anew. */
-  offerLeft(addressId: string): void {
+  /**
+   * Offers pending INVITEs again after their address has returned, because the application released them when it left.
+   */
+  reofferPending(addressId: string): void {
     const { router } = this.#context;
     for (const request of this.#table.waitingAt(addressId))
       if (!request.isAnswered && router.freeTransaction(request.id))
-        this.#news.offerAgain(request, router.findSuccessor(request.id));
+        this.#newRequests.offerAgain(request, router.findSuccessor(request.id));
   }
 
   beginImport(): void {
@@ -157,23 +162,23 @@ export class ServerRequests {
     this.#inDialogs.endImport(addressId);
   }
 
-  /** A final response of the engine. */
-  refuse(request: ServerRequest, refusal: Refusal, record?: StopReason): void {
-    this.#table.refuse(request, refusal, record);
+  /** Sends a final response generated by the engine. */
+  reject(request: ServerRequest, rejection: Rejection, record?: StopReason): void {
+    this.#table.reject(request, rejection, record);
   }
 
-  /** The caller is out of reach: for its application, he has given up. */
-  giveUp(request: ServerRequest, refusal: Refusal): void {
+  /** Rejects a request whose caller is unreachable. The application sees a CANCEL. */
+  giveUp(request: ServerRequest, rejection: Rejection): void {
     this.#table.withdraw(request);
-    this.#table.refuse(request, refusal);
+    this.#table.reject(request, rejection);
   }
 
-  /** An INVITE has its refusal. */
-  onRefused(request: ServerRequest, message: SipMessage, bytes: Buffer): void {
-    this.#table.onRefused(request, message, bytes);
+  /** Called after an INVITE has been rejected. */
+  onRejected(request: ServerRequest, message: SipMessage, bytes: Buffer): void {
+    this.#table.onRejected(request, message, bytes);
   }
 
-  /** A final response is on its way: nobody else may answer. */
+  /** Marks a request as having its final response, so that no other can be sent. */
   settle(request: ServerRequest): void {
     this.#table.settle(request);
   }
@@ -182,17 +187,17 @@ export class ServerRequests {
     this.#inDialogs.onAdopted(dialog);
   }
 
-  /** An INVITE of the partner goes on here (takeover.ts). */
+  /** Resumes a pending INVITE taken over from the partner (takeover.ts). */
   adopt(request: ServerRequest): void {
     this.#table.keep(request);
     request.isRecorded = true;
-    // The next takeover finds it here (continuity.md rule 11).
+    // Replicate it from here, so that the next takeover finds it (continuity.md rule 11).
     this.#table.publishInvite(request);
-    this.#news.expectApplication('invite');
-    this.#news.offer(request, { verb: 'invite' });
+    this.#newRequests.expectApplication('invite');
+    this.#newRequests.offer(request, { verb: 'invite' });
   }
 
-  /** A re-INVITE of the partner's dialog goes on here. */
+  /** Resumes a pending re-INVITE taken over from the partner. */
   adoptInDialog(request: ServerRequest, dialog: Dialog, seq: number): void {
     this.#table.publishInvite(request);
     this.#inDialogs.adopt(request, dialog, seq);
@@ -206,7 +211,7 @@ export class ServerRequests {
     this.#table.publishAll();
   }
 
-  /** Nobody while its address is at the partner, who goes on with it. */
+  /** Returns no successor while the request's address is on the partner, which handles the request. */
   #findSuccessor({ id, source }: ServerRequest): EngineApplication | undefined {
     const { router, identities } = this.#context;
     return identities.holds(source.localAddress) ? router.findSuccessor(id) : undefined;
@@ -215,7 +220,7 @@ export class ServerRequests {
   #onLost(transactionId: string): void {
     const request = this.find(transactionId);
     if (request === undefined || request.isAnswered) return;
-    if (request.isNew) this.refuse(request, { status: 503, reason: 'Service Unavailable' });
+    if (request.isNew) this.reject(request, { status: 503, reason: 'Service Unavailable' });
     else this.#inDialogs.offer(request);
   }
 }

@@ -1,4 +1,4 @@
-/** How a test application goes on with the dialogs of one that died: as call control does it. */
+/** Lets a test application adopt the dialogs of a crashed one, in the same way as call control. */
 import {
   adoptDialogs as adopt,
   storePayload as store,
@@ -6,12 +6,15 @@ import {
 import type { SrfApi as OurApi } from '../../../../appliance/call-control/signalling/srf-types.js';
 import type { SrfApi, SrfDialog } from './srf-objects.js';
 
-/** Says that somebody will adopt the dialog: requests in it wait for that. */
+/** Marks a dialog as adoptable, so that its in-dialog requests wait for the adoption. */
 export async function storePayload(srf: SrfApi, dialogId: string, text: string): Promise<void> {
   await store(srf as unknown as OurApi, dialogId, text);
 }
 
-/** Takes every dialog of the tag that has no owner. @throws the engine's refusal */
+/**
+ * Adopts every ownerless dialog with this tag.
+ * @throws The engine's error if it rejects the request.
+ */
 export async function adoptDialogs(srf: SrfApi, tag: string): Promise<SrfDialog[]> {
   const adopted: SrfDialog[] = [];
   await adopt(

@@ -1,4 +1,4 @@
-/** The words every test application understands, and how each of them reports: one JSON object a line. */
+/** Command-line options shared by all test applications, and their output format: one JSON object per line. */
 import { parseArgs } from 'node:util';
 import { newSrf, type SrfApi } from './srf-objects.js';
 
@@ -7,9 +7,9 @@ const OPTIONS = {
   control: { type: 'string' },
   secret: { type: 'string', default: 'cymru' },
   tag: { type: 'string', multiple: true, default: [] as string[] },
-  /** Methods to be registered, in lower case. */
+  /** Methods to register, in lower case. */
   method: { type: 'string', multiple: true, default: [] as string[] },
-  /** Of applications with one thing to do: what they do it with, as JSON. */
+  /** JSON options for single-purpose applications. */
   options: { type: 'string', default: '{}' },
   uri: { type: 'string', default: '' },
   adopt: { type: 'boolean', default: false },
@@ -45,7 +45,7 @@ export function report(event: string, fields: object = {}): void {
   process.stdout.write(`${JSON.stringify({ event, ...fields })}\n`);
 }
 
-/** Connects, and reports `connected` each time the engine has accepted this application. */
+/** Connects to the engine and reports `connected` each time the engine accepts this application. */
 export function connectSrf(args: ApplicationArguments): SrfApi {
   const srf = newSrf(args.tags);
   srf.on('connect', (error: Error | null, hostports: string) => {
@@ -57,7 +57,7 @@ export function connectSrf(args: ApplicationArguments): SrfApi {
   return srf;
 }
 
-/** An error of drachtio-srf as data; a SipError carries the status of the response. */
+/** Converts a drachtio-srf error to plain data. A SipError carries the response status. */
 export function errorFields(error: unknown): object {
   if (!(error instanceof Error)) return { message: String(error) };
   const { status, reason, code } = error as { status?: number; reason?: string; code?: string };

@@ -1,4 +1,4 @@
-/** Connects every INVITE to one other party, `--uri`, with the options of createB2BUA in `--options`. */
+/** Bridges every INVITE to `--uri`, with the createB2BUA options in `--options`. */
 import { connectSrf, errorFields, parseApplicationArguments, report } from './application-arguments.js';
 import { onMethod, type SrfDialog } from './srf-objects.js';
 
@@ -10,7 +10,7 @@ function say(event: string, fields: object): void {
   if (quiet !== true) report(event, fields);
 }
 
-/** When one side hangs up, the other is hung up. */
+/** Hangs up `other` when `dialog` ends. */
 function endTogether(dialog: SrfDialog, other: SrfDialog): void {
   dialog.on('destroy', () => {
     say('ended', { dialog: dialog.id });

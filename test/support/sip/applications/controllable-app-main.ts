@@ -1,7 +1,7 @@
 /**
- * An application without a will of its own: commands come in as JSON lines (`{"id":1,"do":"createUAC",...}`), each is
- * answered by one `done` or `failed`, and what happens otherwise is told as events. What it holds has names: `r1` a
- * request that waits for its answer, `d1` a dialog, `a1` an ACK that is still to be sent.
+ * A remote-controlled application. It reads commands as JSON lines (`{"id":1,"do":"createUAC",...}`), answers each with
+ * one `done` or `failed`, and reports everything else as events. Its objects have short names: `r1` is an unanswered
+ * request, `d1` a dialog, `a1` a pending ACK.
  */
 import { createInterface } from 'node:readline';
 import { connectSrf, errorFields, parseApplicationArguments, report } from './application-arguments.js';
@@ -15,7 +15,7 @@ import {
   type SrfResponse,
 } from './srf-objects.js';
 
-/** A function cannot be written as JSON: this is what the SDP options of createB2BUA and createUAS are made from. */
+/** JSON stand-in for a function-valued SDP option of createB2BUA or createUAS. */
 interface SdpSource {
   readonly kind: 'function' | 'promise' | 'throws';
   readonly sdp: string;
@@ -40,7 +40,7 @@ interface Command {
   readonly destinations: readonly string[];
 }
 
-/** Things by short names. */
+/** A registry of objects by short name. */
 class Named<T> {
   readonly #prefix: string;
   readonly #byName = new Map<string, T>();
@@ -74,7 +74,7 @@ const dialogs = new Named<SrfDialog>('d');
 const acks = new Named<LateAnswer['ack']>('a');
 const invitesSent = new Map<number, SrfRequest>();
 
-/** Events whose handler has to answer. */
+/** Events whose handler must send a response. */
 const ANSWERED = new Set([
   'modify',
   'info',
@@ -105,7 +105,10 @@ for (const method of args.methods) {
   });
 }
 
-/** `destroy` is always told; other events change what drachtio-srf does by itself and are listened to when asked. */
+/**
+ * Reports `destroy` always. Other events are reported only on request, because a listener changes drachtio-srf's
+ * default behaviour.
+ */
 function watchDialog(dialog: SrfDialog, listen: readonly string[] = []): string {
   const name = dialogs.add(dialog);
   dialog.on('destroy', (request: SrfRequest | undefined, reason: string) => {
@@ -140,7 +143,7 @@ function sdpFunction(source: SdpSource): () => string | Promise<string> {
   };
 }
 
-/** Options as drachtio-srf takes them: what stands for a function becomes one. */
+/** Converts JSON options to drachtio-srf options, replacing stand-ins with functions. */
 function withFunctions(options: Record<string, unknown> = {}): Record<string, unknown> {
   const entries = Object.entries(options).map(([name, value]): [string, unknown] => {
     if (isSdpSource(value)) return [name, sdpFunction(value)];
@@ -176,7 +179,7 @@ function progressOf(command: Command) {
   };
 }
 
-/** drachtio-srf gives the engine's refusal as a text. */
+/** drachtio-srf reports the engine's errors as strings. */
 function asError(error: unknown): Error {
   return error instanceof Error
     ? error
@@ -203,10 +206,10 @@ function send(command: Command): Promise<object> {
   });
 }
 
-/** Sends, and waits for the final response. */
-function requestOutside(command: Command): Promise<object> {
+/** Sends an out-of-dialog request and waits for the final response. */
+function sendOutOfDialog(command: Command): Promise<object> {
   return new Promise((resolve, reject) => {
-    // Whoever awaits its promise listens too late for an answer that comes in one piece with the echo.
+    // Use the callback: awaiting the promise would miss a response that arrives in the same segment as the echo.
     srf.request(command.uri, withFunctions(command.options), (error, request) => {
       if (request === undefined) {
         reject(error ?? new Error('nothing was sent'));
@@ -267,7 +270,7 @@ async function modify(command: Command): Promise<object> {
   return typeof answer === 'string' ? { sdp: answer } : lateAnswer(answer);
 }
 
-async function requestInside(command: Command): Promise<object> {
+async function sendInDialog(command: Command): Promise<object> {
   const response = await dialogs.get(command.dialog).request(withFunctions(command.options));
   return { status: response.status, text: response.raw };
 }
@@ -289,9 +292,9 @@ const COMMANDS: Readonly<Record<string, (command: Command) => Promise<object>>> 
   createUAC: createUac,
   createB2BUA: createB2bua,
   proxyRequest: proxy,
-  request: requestOutside,
+  request: sendOutOfDialog,
   respond: send,
-  dialogRequest: requestInside,
+  dialogRequest: sendInDialog,
   modify,
   ack: sendAck,
   cancel,
@@ -315,7 +318,7 @@ const COMMANDS: Readonly<Record<string, (command: Command) => Promise<object>>> 
   },
 };
 
-async function obey(line: string): Promise<void> {
+async function execute(line: string): Promise<void> {
   const command = JSON.parse(line) as Command;
   try {
     const work = COMMANDS[command.do];
@@ -326,4 +329,4 @@ async function obey(line: string): Promise<void> {
   }
 }
 
-createInterface({ input: process.stdin }).on('line', (line) => void obey(line));
+createInterface({ input: process.stdin }).on('line', (line) => void execute(line));

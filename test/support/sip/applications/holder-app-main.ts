@@ -1,7 +1,8 @@
 /**
- * Answers every INVITE and holds the call; with `--adopt` it first takes the calls of the application that it follows.
- * On standard input: `{"id":1,"do":"adopt"}`, and `{"id":2,"do":"each","what":"modify"|"destroy"|"options"}` for all
- * calls, ten at a time. With `{"ring":true}` in `--options` it only rings, and with `{"silent":true}` not even that.
+ * Answers every INVITE and keeps the call up. With `--adopt` it first adopts the calls of its predecessor. Commands on
+ * standard input: `{"id":1,"do":"adopt"}`, and
+ * `{"id":2,"do":"each","what":"modify"|"destroy"|"options"}`, which acts on all calls, ten at a time. With `{"ring":true}` in `--options` it only rings, and with `{"silent":true}`
+ * it does not respond.
  */
 import { createInterface } from 'node:readline';
 import { sdp } from '../sip-text.js';
@@ -21,7 +22,7 @@ const srf = connectSrf(args);
 const calls = new Set<SrfDialog>();
 
 function hold(dialog: SrfDialog): void {
-  // A BYE that came in one segment with our answer's echo has been dealt with before anybody could listen.
+  // A BYE that arrived in the same segment as the echo of the answer was handled before a listener could be added.
   if (!dialog.connected) return;
   calls.add(dialog);
   dialog.on('destroy', () => calls.delete(dialog));
@@ -64,7 +65,7 @@ const WORK = {
   },
 };
 
-/** Paced: a burst to one receiver would be lost in its socket's buffer. */
+/** Works in batches, because a burst would overflow the receiver's socket buffer. */
 async function each(what: Command['what']): Promise<object> {
   const all = [...calls];
   const failures: string[] = [];
@@ -77,7 +78,7 @@ async function each(what: Command['what']): Promise<object> {
   return { done: all.length - failures.length, failures: failures.slice(0, 5) };
 }
 
-async function obey(line: string): Promise<void> {
+async function execute(line: string): Promise<void> {
   const command = JSON.parse(line) as Command;
   try {
     const result = command.do === 'adopt' ? await adopt() : await each(command.what);
@@ -87,7 +88,7 @@ async function obey(line: string): Promise<void> {
   }
 }
 
-createInterface({ input: process.stdin }).on('line', (line) => void obey(line));
+createInterface({ input: process.stdin }).on('line', (line) => void execute(line));
 if (args.adopt) {
   srf.once('connect', () => {
     adopt().then(

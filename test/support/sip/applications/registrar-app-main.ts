@@ -1,6 +1,6 @@
 /**
- * A registrar as users of drachtio-srf write it by hand: challenges with digest MD5 (RFC 7616), keeps one contact per
- * user, and calls it when asked (`{"do":"call","user":"..."}` on standard input).
+ * A registrar as drachtio-srf users typically write one. It challenges with MD5 digest (RFC 7616), keeps one contact
+ * per user, and calls that contact on request (`{"do":"call","user":"..."}` on standard input).
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';

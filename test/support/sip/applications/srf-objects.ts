@@ -1,6 +1,7 @@
 /**
- * What the test applications use of drachtio-srf 5.0.29, unmodified. Its own type declarations leave out half of what
- * it documents (body, auth, followRedirects, noAck, ...), so that its objects are described here by what they do.
+ * Types for the parts of unmodified drachtio-srf 5.0.29 that the test applications use. Its own declarations omit half
+ * of the documented API (body, auth, followRedirects, noAck, ...), so the objects are described here by their actual
+ * behaviour.
  */
 import type { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
@@ -59,7 +60,7 @@ export interface SrfDialog extends EventEmitter {
   request(options: object): Promise<SrfResponse>;
 }
 
-/** Of a re-INVITE or INVITE without offer: the application gives its answer with the ACK. */
+/** Result of an INVITE or re-INVITE without an offer. The application sends its answer in the ACK. */
 export interface LateAnswer {
   readonly sdp: string;
   readonly ack: (sdp: string) => unknown;
@@ -99,12 +100,12 @@ export interface ProxyResult {
   readonly responses: readonly { readonly msgs: readonly { readonly status: number }[] }[];
 }
 
-/** Waits for nothing: `connect` events tell when it is authenticated. */
+/** Creates an unconnected Srf. Its `connect` events signal authentication. */
 export function newSrf(tags: readonly string[]): SrfApi {
   return new Srf([...tags]) as unknown as SrfApi;
 }
 
-/** Registers `method` with the engine: `srf.invite(handler)` and its like. */
+/** Registers a handler for `method` with the engine, like `srf.invite(handler)`. */
 export function onMethod(
   srf: SrfApi,
   method: string,

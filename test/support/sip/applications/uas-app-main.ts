@@ -1,4 +1,4 @@
-/** Answers every INVITE at once with one answer, and says when a call begins and ends. */
+/** Answers every INVITE immediately with a fixed SDP, and reports the start and end of each call. */
 import { sdp } from '../sip-text.js';
 import { connectSrf, errorFields, parseApplicationArguments, report } from './application-arguments.js';
 import { onMethod } from './srf-objects.js';

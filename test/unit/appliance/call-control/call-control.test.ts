@@ -1,4 +1,4 @@
-import { restoreFacts } from '../../../../appliance/call-control/failover/restart-recovery.js';
+import { restoreLiveState } from '../../../../appliance/call-control/failover/restart-recovery.js';
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
@@ -14,15 +14,15 @@ const EMERGENCY = '01065129120';
 const COMPLAINTS = '01065129315';
 const PATIENT = '13800138000';
 const OTHER = '13900139000';
-/** Of a call, but for the music of who waits. */
+/** Long enough for a call's next step, but not for music on hold to start. */
 const SOON_MS = 200;
 const HOUR_MS = 3_600_000;
 
-function logIn(node: FakeCallNode, extension: string, callTakerId: string, pin = examplePin(callTakerId)) {
-  return node.control.command(`seat-${extension}`, { kind: 'login', callTakerId, pin });
+function logIn(node: FakeCallNode, extension: string, agentId: string, pin = examplePin(agentId)) {
+  return node.control.command(`seat-${extension}`, { kind: 'login', agentId, pin });
 }
 
-/** Two nodes with a link; 8005 is a seat of a, 8006 one of b, and somebody sits at both. */
+/** Opens two linked nodes with a registered phone each: seat 8005 on a and 8006 on b. */
 async function openPair() {
   const clock = new FakeClock();
   const [a, b] = [new FakeCallNode('a', clock), new FakeCallNode('b', clock)];
@@ -33,8 +33,8 @@ async function openPair() {
   return { clock, a, b };
 }
 
-/** A patient talks to the call-taker at 8005. */
-async function openTalk(patient = PATIENT, dialled = MAIN) {
+/** Connects a patient to the agent at 8005. */
+async function openConnectedCall(patient = PATIENT, dialled = MAIN) {
   const { clock, a, b } = await openPair();
   await logIn(a, '8005', '1005');
   const callId = a.calls(patient, dialled);
@@ -44,8 +44,8 @@ async function openTalk(patient = PATIENT, dialled = MAIN) {
   return { clock, a, b, callId };
 }
 
-spec('the lamp of a colleague', (it) => {
-  it('shows what he does in calls of the partner, whose seat he sits at', async () => {
+spec('BLF', (it) => {
+  it('shows the state of a seat that is in a call on the partner', async () => {
     const { clock, a, b } = await openPair();
     assert.is(await logIn(b, '8006', '1006'), 'loginOk');
     const lamp = async (): Promise<string> => {
@@ -62,7 +62,7 @@ spec('the lamp of a colleague', (it) => {
     assert.is(await lamp(), 'terminated');
   });
 
-  it('is right after the SIP engine was away while he hung up', async () => {
+  it('is correct after a call ended while the SIP engine was unavailable', async () => {
     const { clock, a } = await openPair();
     await logIn(a, '8005', '1005');
     a.control.onEngine(true);
@@ -72,7 +72,7 @@ spec('the lamp of a colleague', (it) => {
     a.control.onEngine(false);
     a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     await clock.advance(SOON_MS);
-    // The engine that was to tell it was not there.
+    // The NOTIFY was lost because the engine was unavailable.
     a.notices.clear();
     a.control.onEngine(true);
     await clock.advance(1000);
@@ -80,7 +80,7 @@ spec('the lamp of a colleague', (it) => {
     assert.not.match(a.notices.get('lamp')?.body ?? '', /early|confirmed/);
   });
 
-  it('is right after the link was cut while he was rung', async () => {
+  it('is correct after the link was cut while the seat was ringing', async () => {
     const { clock, a, b } = await openPair();
     await logIn(b, '8006', '1006');
     a.control.onSubscribed('lamp', '8006', 'dialog', false);
@@ -97,8 +97,8 @@ spec('the lamp of a colleague', (it) => {
   });
 });
 
-spec('a phone with the password of a seat', (it) => {
-  it('is not registered under the name of another seat (RFC 3261 10.3)', async () => {
+spec("REGISTER with a seat's credentials", (it) => {
+  it("is rejected for another seat's address of record (RFC 3261 10.3)", async () => {
     const { clock, a } = await openPair();
     assert.is(a.register('8003', 'r', '8004'), 403);
     const ring = async (callId: string): Promise<string | undefined> => {
@@ -111,7 +111,7 @@ spec('a phone with the password of a seat', (it) => {
   });
 });
 
-spec('somebody who guesses at PINs', (it) => {
+spec('PIN lockout', (it) => {
   const guess = (node: FakeCallNode, extension: string) => logIn(node, extension, '1005', '0000');
 
   async function lock(node: FakeCallNode): Promise<void> {
@@ -119,15 +119,15 @@ spec('somebody who guesses at PINs', (it) => {
     assert.is(await guess(node, '8005'), 'loginLocked');
   }
 
-  it('is locked out at the partner as well', async () => {
+  it('applies on the partner too', async () => {
     const { clock, a, b } = await openPair();
     await lock(a);
     await clock.advance(SOON_MS);
     assert.is(await logIn(b, '8006', '1005'), 'loginLocked');
-    assert.is(await logIn(b, '8006', '1006'), 'loginOk', 'others log in');
+    assert.is(await logIn(b, '8006', '1006'), 'loginOk', 'other agents can still log in');
   });
 
-  it('is locked out at a partner that was not there, and by the process after this one', async () => {
+  it('applies on a partner that connects later and after a process restart', async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     await lock(a);
@@ -136,7 +136,7 @@ spec('somebody who guesses at PINs', (it) => {
     await clock.advance(SOON_MS);
     assert.is(await logIn(b, '8006', '1005'), 'loginLocked');
     const next = new FakeCallNode('a', clock, a.facts);
-    await restoreFacts({
+    await restoreLiveState({
       node: 'a',
       facts: a.facts,
       control: next.control,
@@ -146,18 +146,18 @@ spec('somebody who guesses at PINs', (it) => {
     });
     assert.is(await logIn(next, '8005', '1005'), 'loginLocked');
     await clock.advance(30_000);
-    assert.is(await logIn(next, '8005', '1005'), 'loginOk', 'the time is over');
+    assert.is(await logIn(next, '8005', '1005'), 'loginOk', 'the lockout has expired');
   });
 
-  it('does not get past the lock by trying many at once', async () => {
+  it('cannot be bypassed with concurrent attempts', async () => {
     const a = new FakeCallNode('a', new FakeClock());
     const outcomes = await Promise.all(Array.from({ length: 20 }, () => guess(a, '8005')));
     assert.is(outcomes.filter((one) => one === 'loginWrong').length, 4);
   });
 });
 
-spec('a caller in front of a phone that was unplugged', (it) => {
-  /** @param next the other seat, if there is one: 8011 is of a as well, 8006 of b */
+spec('a call offered to an unplugged phone', (it) => {
+  /** @param next A second seat, if any: 8011 is also on a, 8006 is on b. */
   async function openRing(next?: '8011' | '8006') {
     const { clock, a, b } = await openPair();
     await logIn(a, '8005', '1005');
@@ -175,13 +175,13 @@ spec('a caller in front of a phone that was unplugged', (it) => {
   }
 
   for (const next of ['8011', '8006'] as const)
-    it(`is with the next seat at once (${next})`, async () => {
+    it(`moves to the next seat immediately (${next})`, async () => {
       const { a, callId } = await openRing(next);
       assert.ok(a.said.includes(`end ${callId}-1`));
       assert.is(a.addresses.get(`${callId}-2`), `sip:${next}@10.77.0.100`);
     });
 
-  it('is taken there all the same when the phone was only late and there is no other', async () => {
+  it('is still connected if the phone was only slow and no other seat is free', async () => {
     const { clock, a, callId } = await openRing();
     a.answers(`${callId}-1`);
     await clock.advance(SOON_MS);
@@ -190,7 +190,7 @@ spec('a caller in front of a phone that was unplugged', (it) => {
 });
 
 spec('a call that rings at several seats', (it) => {
-  it('was missed nowhere when one has answered it', async () => {
+  it('shows as missed on no phone once one seat has answered', async () => {
     const { clock, a } = await openPair();
     a.register('8011');
     for (const seat of ['8005', '8011']) await logIn(a, seat, `1${seat.slice(1)}`);
@@ -198,18 +198,18 @@ spec('a call that rings at several seats', (it) => {
     await clock.advance(6000);
     a.answers(`${callId}-2`);
     await clock.advance(SOON_MS);
-    assert.equal(a.missedNothing, [`${callId}-1`]);
+    assert.equal(a.answeredElsewhere, [`${callId}-1`]);
   });
 });
 
-spec('a code that a call-taker dials', (it) => {
-  it('has no PIN in its record when it is mistyped', async () => {
+spec('feature-code calls', (it) => {
+  it('keep the PIN of a mistyped code out of the CDR', async () => {
     const { a } = await openPair();
     const callId = a.calls('8005', `*11*1005**${examplePin('1005')}#`);
     assert.equal([a.said.at(-1), a.dialled.get(callId)], [`404 ${callId}-0`, '*11']);
   });
 
-  it('is answered also when her phone offers nothing', async () => {
+  it('are answered when the INVITE has no SDP', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls('8005', '*13', 'a', '');
     await clock.advance(SOON_MS);
@@ -219,9 +219,9 @@ spec('a code that a call-taker dials', (it) => {
   });
 });
 
-spec('a call-taker who says by her phone that she is ready', (it) => {
+spec('an agent who goes ready by feature code', (it) => {
   for (const node of ['a', 'b'] as const)
-    it(`is offered the next caller when that call is over, at ${node} (her seat is one of a)`, async () => {
+    it(`is offered the next caller only after the feature-code call on ${node} has ended (seat on a)`, async () => {
       const pair = await openPair();
       const { clock, a } = pair;
       await logIn(a, '8005', '1005');
@@ -231,15 +231,15 @@ spec('a call-taker who says by her phone that she is ready', (it) => {
       const dialled = pair[node].calls('8005', '*13');
       await clock.advance(SOON_MS);
       assert.is(a.control.seats.list().find(({ extension }) => extension === '8005')?.state, 'ready');
-      assert.not.ok(a.said.includes(`INVITE ${callId}-1`), 'she hears that she is ready');
+      assert.not.ok(a.said.includes(`INVITE ${callId}-1`), 'the agent is still hearing the confirmation');
       pair[node].control.onLeg({ kind: 'ended', legId: `${dialled}-0`, cause: 'hung up' });
       await clock.advance(SOON_MS);
       assert.ok(a.said.includes(`INVITE ${callId}-1`));
     });
 });
 
-spec('a node that has too much to do', (it) => {
-  it('sends callers elsewhere, and serves its staff', async () => {
+spec('an overloaded node', (it) => {
+  it('rejects external callers but still serves its seats', async () => {
     const { clock, a } = await openPair();
     a.register('8001');
     a.relayMs = 5000;
@@ -256,8 +256,11 @@ spec('a node that has too much to do', (it) => {
 });
 
 spec('a seat that is in a call', (it) => {
-  /** A patient talks to the call-taker at 8005, a seat of a. @param home whose address he has called */
-  async function openTalk(at: 'a' | 'b', home: 'a' | 'b') {
+  /**
+   * Connects a patient to the agent at 8005, a seat of node a.
+   * @param home Home node of the address that the patient calls.
+   */
+  async function openConnectedCall(at: 'a' | 'b', home: 'a' | 'b') {
     const pair = await openPair();
     const { clock, a } = pair;
     await logIn(a, '8005', '1005');
@@ -272,11 +275,11 @@ spec('a seat that is in a call', (it) => {
     return { ...pair, state };
   }
 
-  it("of the partner's stays busy while call control there is started anew", async () => {
-    const { clock, a, b, state } = await openTalk('b', 'b');
+  it('stays busy while call control restarts on the partner that has the call', async () => {
+    const { clock, a, b, state } = await openConnectedCall('b', 'b');
     a.disconnect();
     const next = new FakeCallNode('b', clock, b.facts);
-    await restoreFacts({
+    await restoreLiveState({
       node: 'b',
       facts: b.facts,
       control: next.control,
@@ -284,24 +287,24 @@ spec('a seat that is in a call', (it) => {
       holdings: () => Promise.resolve([]),
       log: openLog({ name: 'test', level: 'silent' }),
     });
-    // Its calls go on when the SIP engine has said who is on the line.
+    // Its calls resume only after the SIP engine has confirmed their dialogs.
     a.connect(next);
     await clock.advance(SOON_MS);
     assert.is(state(), 'talking');
   });
 
-  it('that is on its way to the partner stays busy', async () => {
-    const { clock, a, state } = await openTalk('a', 'b');
-    a.control.letGo('b', clock.sleep(5000));
+  it('stays busy while the call is moving to the partner', async () => {
+    const { clock, a, state } = await openConnectedCall('a', 'b');
+    a.control.handOff('b', clock.sleep(5000));
     a.control.settleSeats();
     assert.is(state(), 'talking');
     await clock.advance(6000);
-    assert.is(state(), 'ready', 'the partner does not have it');
+    assert.is(state(), 'ready', 'the partner does not have the call');
   });
 
-  it('that has gone to the partner keeps its media here while its address is coming back', async () => {
-    const { clock, a } = await openTalk('a', 'a');
-    const mediaCallIds = a.control.letGo('a', clock.sleep(5000)).map(({ mediaCallId }) => mediaCallId);
+  it("keeps the handed-off call's media while the address is moving back", async () => {
+    const { clock, a } = await openConnectedCall('a', 'a');
+    const mediaCallIds = a.control.handOff('a', clock.sleep(5000)).map(({ mediaCallId }) => mediaCallId);
     await clock.advance(4900);
     a.control.holdSeats('address a');
     await clock.advance(4000);
@@ -309,36 +312,36 @@ spec('a seat that is in a call', (it) => {
     a.control.releaseSeats('address a');
     await clock.advance(2000);
     assert.is(mediaCallIds.length, 1);
-    assert.equal(a.givenBack, mediaCallIds, 'it has not come with it');
+    assert.equal(a.givenBack, mediaCallIds, 'the call did not return with the address');
   });
 
-  it('that is on its way here stays busy, though the partner tells of it no more', async () => {
-    const { clock, a, b, state } = await openTalk('b', 'b');
+  it('stays busy while the call is moving here and the partner no longer reports it', async () => {
+    const { clock, a, b, state } = await openConnectedCall('b', 'b');
     a.control.holdSeats('address b');
-    b.control.letGo('b', clock.sleep(5000));
-    b.control.partner.tellAll();
+    b.control.handOff('b', clock.sleep(5000));
+    b.control.partner.publishAll();
     await clock.advance(SOON_MS);
     assert.is(state(), 'talking');
     a.control.releaseSeats('address b');
-    b.control.partner.tellAll();
+    b.control.partner.publishAll();
     await clock.advance(SOON_MS);
-    assert.is(state(), 'ready', 'it did not come');
+    assert.is(state(), 'ready', 'the call did not arrive');
   });
 
-  it('that has gone to the partner, and ended there while the link was cut, is free when it is back', async () => {
-    const { clock, a, b, state } = await openTalk('a', 'b');
+  it('is freed when the link returns if its handed-off call ended during the partition', async () => {
+    const { clock, a, b, state } = await openConnectedCall('a', 'b');
     a.disconnect();
-    a.control.letGo('b', clock.sleep(5000));
+    a.control.handOff('b', clock.sleep(5000));
     await clock.advance(10_000);
-    assert.is(state(), 'talking', 'nobody knows whether it goes on');
+    assert.is(state(), 'talking', 'it is unknown whether the call is still active');
     a.connect(b);
     await clock.advance(SOON_MS);
     assert.is(state(), 'ready');
   });
 });
 
-spec('a fault of ours', (it) => {
-  it('ends the one caller whom it is about, also when he has waited for what the partner knows of him', async () => {
+spec('an internal error', (it) => {
+  it("ends only the affected call, even one that was waiting for the partner's call state", async () => {
     const { clock, a, b } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -347,21 +350,21 @@ spec('a fault of ours', (it) => {
     };
     const [sipCallId = ''] = a.control.calls.map((call) => call.sipCallId);
     assert.is(b.control.callIdFor(sipCallId, false), callId);
-    b.comes(callId, sipCallId, PATIENT, EMERGENCY);
+    b.receiveInvite(callId, sipCallId, PATIENT, EMERGENCY);
     await clock.advance(1000);
     assert.equal(b.said, [`500 ${callId}-0`, `end ${callId}-0`]);
   });
 });
 
-spec('a caller whose INVITE has come here before anybody knew of him', (it) => {
-  it('goes on as one call, and the record that the partner began is ended', async () => {
+spec("an INVITE that arrives before the partner's call state", (it) => {
+  it('continues as one call and closes the CDR that the partner opened', async () => {
     const clock = new FakeClock();
     const [a, b] = [new FakeCallNode('a', clock), new FakeCallNode('b', clock)];
     const before = a.calls(PATIENT, MAIN);
     const [left] = a.control.calls;
     assert.ok(left);
     const callId = b.control.callIdFor(left.sipCallId, false);
-    b.comes(callId, left.sipCallId, PATIENT, MAIN, 'a');
+    b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
     await clock.advance(SOON_MS);
     b.control.expect([left], new Map());
     assert.equal(
@@ -371,7 +374,7 @@ spec('a caller whose INVITE has come here before anybody knew of him', (it) => {
     assert.equal([...b.records], [[before, 'transferred']]);
   });
 
-  it('rings nobody when he has hung up before anything was known of him', async () => {
+  it('rings no seat if the caller hangs up before the state arrives', async () => {
     for (const areFactsRead of [false, true]) {
       const { clock, a, b } = await openPair();
       await logIn(b, '8006', '1006');
@@ -381,7 +384,7 @@ spec('a caller whose INVITE has come here before anybody knew of him', (it) => {
       assert.ok(left);
       a.disconnect();
       b.said.length = 0;
-      b.comes(callId, left.sipCallId, PATIENT, MAIN, 'a');
+      b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
       b.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
       if (areFactsRead) b.control.expect([left], new Map());
       await clock.advance(1000);
@@ -392,9 +395,9 @@ spec('a caller whose INVITE has come here before anybody knew of him', (it) => {
   });
 });
 
-spec('a clock that is set by hours', (it) => {
+spec('a clock step of several hours', (it) => {
   for (const byMs of [8 * HOUR_MS, -8 * HOUR_MS])
-    it(`leaves waiting callers, phones and emergencies as they are (${String(byMs / HOUR_MS)} h)`, async () => {
+    it(`does not affect queued callers, registrations or emergencies (${String(byMs / HOUR_MS)} h)`, async () => {
       const clock = new FakeClock();
       const a = new FakeCallNode('a', clock);
       a.register('8005');
@@ -404,11 +407,11 @@ spec('a clock that is set by hours', (it) => {
       clock.jumpWall(byMs);
       a.control.onClockSet(byMs);
       await clock.advance(500);
-      const isOutsideRung = () => a.control.queue.entries[emergency]?.emergency?.isOutsideRung;
-      assert.is(isOutsideRung(), false);
+      const isExternalRinging = () => a.control.queue.entries[emergency]?.emergency?.isExternalRinging;
+      assert.is(isExternalRinging(), false);
       assert.ok(a.control.seats.list().find(({ extension }) => extension === '8005')?.isReachable);
       await clock.advance(60_000);
-      assert.is(isOutsideRung(), true);
+      assert.is(isExternalRinging(), true);
       assert.equal([...a.records], []);
       await clock.advance(600_000);
       assert.equal([...a.records], [[waiting, 'maxWait']]);
@@ -416,8 +419,8 @@ spec('a clock that is set by hours', (it) => {
     });
 });
 
-spec('how long calls take', (it) => {
-  it('is known to the partner, and by it to the process after this one', async () => {
+spec('handling times', (it) => {
+  it('are shared with the partner and restored from it after a restart', async () => {
     const { clock, a, b } = await openPair();
     await logIn(a, '8005', '1005');
     const callId = a.calls(PATIENT, MAIN);
@@ -437,14 +440,14 @@ spec('how long calls take', (it) => {
   });
 });
 
-spec('an emergency that was none', (it) => {
-  it('is undone in the log as well by the process after the one that noted it', async () => {
+spec('undoing an emergency', (it) => {
+  it('updates the trigger log after a process restart', async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
     const next = new FakeCallNode('a', clock, a.facts);
-    const { calls, entries } = await restoreFacts({
+    const { calls, entries } = await restoreLiveState({
       node: 'a',
       facts: a.facts,
       control: next.control,
@@ -457,7 +460,7 @@ spec('an emergency that was none', (it) => {
     assert.equal(next.undone, [`trigger of ${callId}`]);
   });
 
-  it('waits with the ordinary callers, not for the few seats that are kept for emergencies', async () => {
+  it('moves the caller from the emergency queue to the default queue', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -471,8 +474,8 @@ spec('an emergency that was none', (it) => {
 
 const typed = (text: string) => ({ kind: 'text', text, source: 'desk', confidence: 1 }) as const;
 
-spec('a patient whom a word has moved to another department', (it) => {
-  it('waits where he did, with the clock that he had, when that is undone', async () => {
+spec('a call that a keyword moved to another department', (it) => {
+  it('returns to its previous queue with its waiting time when the move is undone', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
@@ -488,11 +491,11 @@ spec('a patient whom a word has moved to another department', (it) => {
   });
 });
 
-spec('an emergency that is raised', (it) => {
+spec('escalating a call to an emergency', (it) => {
   const describeCalls = ({ control }: FakeCallNode): readonly unknown[] =>
     control.calls.map(({ name, isEmergency, place }) => [name, isEmergency, place?.trigger]);
 
-  it('leaves the patient with a call-taker who takes emergencies', async () => {
+  it('leaves the patient with an agent at an emergency seat', async () => {
     const { clock, a } = await openPair();
     for (const extension of ['8001', '8003']) {
       a.register(extension);
@@ -508,15 +511,15 @@ spec('an emergency that is raised', (it) => {
     }
   });
 
-  it('is told to be one also when the call-taker dials the code again', async () => {
-    const { a } = await openTalk();
+  it('is confirmed again when the agent repeats the feature code', async () => {
+    const { a } = await openConnectedCall();
     assert.is(a.control.triggers.hotKey('seat-8005'), 'emergencyRaised');
     assert.is(a.control.triggers.hotKey('seat-8005'), 'emergencyRaised');
     assert.equal(describeCalls(a), [['seeking', false, 'hotKey']]);
   });
 
-  it('does not wait for the colleague to whom the patient has been sent on', async () => {
-    const { clock, a, b, callId } = await openTalk();
+  it('does not wait for the target of a pending transfer', async () => {
+    const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
     a.control.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
     await clock.advance(SOON_MS);
@@ -525,14 +528,14 @@ spec('an emergency that is raised', (it) => {
     for (const legId of [`${callId}-1`, `${callId}-2`]) assert.ok(a.said.includes(`end ${legId}`), legId);
   });
 
-  it('rings emergency seats also when the process after this one has not found the caller yet', async () => {
+  it("works after a restart, before the caller's dialog is confirmed", async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(5000);
     assert.ok(a.control.calls[0]?.caller.isAnswered);
     const next = new FakeCallNode('a', clock, a.facts);
-    const { calls, entries } = await restoreFacts({
+    const { calls, entries } = await restoreLiveState({
       node: 'a',
       facts: a.facts,
       control: next.control,
@@ -542,13 +545,13 @@ spec('an emergency that is raised', (it) => {
     });
     next.control.expect(calls, entries);
     assert.is(next.control.triggers.trigger(callId, typed('胸痛'))?.outcome, 'done');
-    next.control.goOn(new Set([`${callId}-0`]), true);
+    next.control.resumeExpected(new Set([`${callId}-0`]), true);
     assert.is(next.control.waiting[0]?.emergency?.trigger, 'text 胸痛');
   });
 });
 
-spec('an emergency number that cannot be reached', (it) => {
-  it('is known to the partner, and by it to the process after this one', async () => {
+spec('a failed emergency test call', (it) => {
+  it('is shared with the partner and restored from it after a restart', async () => {
     const { clock, a, b } = await openPair();
     const [test] = a.control.tests.list();
     assert.ok(test);
@@ -568,8 +571,12 @@ spec('an emergency number that cannot be reached', (it) => {
   });
 });
 
-spec('a seat that has picked up while the caller still hears ringing', (it) => {
-  /** @returns how the call of the process before is in the next one @param isThere SIP has the dialog of the seat */
+spec('a seat that answered while the caller still hears ringback', (it) => {
+  /**
+   * Restarts call control at that moment.
+   * @param isThere Whether the SIP engine still has the seat's dialog.
+   * @returns The call's state in the new process.
+   */
   async function restart(isThere: boolean): Promise<readonly unknown[]> {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
@@ -581,7 +588,7 @@ spec('a seat that has picked up while the caller still hears ringing', (it) => {
     const [before] = a.control.calls;
     assert.equal([before?.name, before?.caller.isAnswered], ['connecting', false]);
     const next = new FakeCallNode('a', clock, a.facts);
-    const { calls, entries } = await restoreFacts({
+    const { calls, entries } = await restoreLiveState({
       node: 'a',
       facts: a.facts,
       control: next.control,
@@ -590,39 +597,39 @@ spec('a seat that has picked up while the caller still hears ringing', (it) => {
       log: openLog({ name: 'test', level: 'silent' }),
     });
     next.control.expect(calls, entries);
-    next.comes(callId, before?.sipCallId ?? '', PATIENT, EMERGENCY);
-    next.control.goOn(new Set(isThere ? [`${callId}-1`] : []), true);
+    next.receiveInvite(callId, before?.sipCallId ?? '', PATIENT, EMERGENCY);
+    next.control.resumeExpected(new Set(isThere ? [`${callId}-1`] : []), true);
     await clock.advance(SOON_MS);
     return next.control.calls.map(({ name, other }) => [name, other?.legId === `${callId}-1`]);
   }
 
-  it('talks to him, although the node has died in that moment', async () => {
+  it('is bridged with the caller after a crash at that moment', async () => {
     assert.equal(await restart(true), [['talking', true]]);
   });
 
-  it('is looked for again when it is gone', async () => {
+  it('returns the call to waiting if its dialog is gone', async () => {
     assert.equal(await restart(false), [['seeking', false]]);
   });
 });
 
-spec('somebody outside who talks to a call-taker', (it) => {
-  it('is by a carrier that may ask who we are; her phone may not', async () => {
-    const { a, callId } = await openTalk();
+spec('an external caller connected to an agent', (it) => {
+  it('has carrier credentials on the trunk leg only', async () => {
+    const { a, callId } = await openConnectedCall();
     const names = ['0', '1', '2'].map((leg) => a.control.credentialsFor(`${callId}-${leg}`)?.username);
     assert.equal(names, ['main', undefined, undefined]);
   });
 
-  it('does not have the house call others; she may', async () => {
-    const { a, callId } = await openTalk();
+  it('cannot transfer the call, but the agent can', async () => {
+    const { a, callId } = await openConnectedCall();
     const refer = (leg: string): number =>
       a.control.onReferral(`${callId}-${leg}`, { number: `0${OTHER}`, replaced: undefined });
     assert.equal([refer('0'), refer('1')], [403, 202]);
   });
 });
 
-spec('a phone that wants to take a place in a call (RFC 3891)', (it) => {
-  it('is refused, and nobody is rung for it; a caller from outside is served all the same', async () => {
-    const { clock, a, callId } = await openTalk();
+spec('INVITE with Replaces (RFC 3891)', (it) => {
+  it('is rejected from a phone without ringing a seat, but served as a new call from a trunk', async () => {
+    const { clock, a, callId } = await openConnectedCall();
     a.register('8011');
     const answer = async (sipCallId = ''): Promise<string | undefined> => {
       a.replaced = { sipCallId, toTag: 't', fromTag: 'f' };
@@ -640,9 +647,9 @@ spec('a phone that wants to take a place in a call (RFC 3891)', (it) => {
   });
 });
 
-spec('a call-taker who transfers to a colleague while he still rings', (it) => {
-  it('has her patient ring there in her place', async () => {
-    const { clock, a, callId } = await openTalk();
+spec('a transfer to a colleague who is still ringing', (it) => {
+  it('rings the colleague for the patient instead of the agent', async () => {
+    const { clock, a, callId } = await openConnectedCall();
     a.register('8006');
     a.calls('8005', '8006');
     await clock.advance(SOON_MS);
@@ -657,9 +664,9 @@ spec('a call-taker who transfers to a colleague while he still rings', (it) => {
   });
 });
 
-spec('a call-taker who transfers to a department that she has called', (it) => {
-  it('has her patient wait there in her place, also when she hears music already', async () => {
-    const { clock, a, callId } = await openTalk();
+spec('a transfer to a department that the agent has called', (it) => {
+  it('queues the patient instead of the agent, even once music on hold has started', async () => {
+    const { clock, a, callId } = await openConnectedCall();
     const askedId = a.calls('8005', COMPLAINTS);
     await clock.advance(5000);
     const asked = a.control.calls.find((call) => call.callId === askedId);
@@ -674,8 +681,8 @@ spec('a call-taker who transfers to a department that she has called', (it) => {
   });
 });
 
-spec('an emergency patient', (it) => {
-  /** Somebody of the emergency seats has taken his call. */
+spec('transferring an emergency call', (it) => {
+  /** Connects an emergency caller to an emergency seat. */
   async function openEmergency() {
     const { clock, a } = await openPair();
     a.register('8001');
@@ -687,7 +694,7 @@ spec('an emergency patient', (it) => {
     return { clock, a, callId };
   }
 
-  it('is sent outside over the lines that are kept for emergencies', async () => {
+  it('uses the reserved lines for an external target', async () => {
     const { clock, a, callId } = await openEmergency();
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
     a.control.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
@@ -695,7 +702,7 @@ spec('an emergency patient', (it) => {
     assert.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
   });
 
-  it('whom a department does not take is an emergency again, and not let go', async () => {
+  it('escalates again instead of ending the call if the department does not answer', async () => {
     const { clock, a, callId } = await openEmergency();
     a.control.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced: undefined });
     await clock.advance(SOON_MS);
@@ -709,12 +716,12 @@ spec('an emergency patient', (it) => {
   });
 });
 
-spec('a patient whom nobody takes where he was sent', (it) => {
-  /** @returns whose phone rings then, if any, and how many wait */
+spec('a transfer that the target does not answer', (it) => {
+  /** @returns The phone that rings afterwards, if any, and the number of queued calls. */
   async function sendInVain(
     meanwhile: (a: FakeCallNode) => unknown,
   ): Promise<readonly [string | undefined, number]> {
-    const { clock, a, callId } = await openTalk();
+    const { clock, a, callId } = await openConnectedCall();
     a.register('8003');
     assert.is(a.control.onReferral(`${callId}-1`, { number: '8003', replaced: undefined }), 202);
     a.control.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'hung up' });
@@ -725,11 +732,11 @@ spec('a patient whom nobody takes where he was sent', (it) => {
     return [a.addresses.get(`${callId}-3`), a.control.waiting.length];
   }
 
-  it('comes back to who has sent him', async () => {
+  it('recalls the transferor', async () => {
     assert.equal(await sendInVain(() => undefined), ['sip:8005@10.77.0.100', 0]);
   });
 
-  it('waits for a colleague at once when that one has logged out, or talks to somebody else', async () => {
+  it('re-enqueues the patient immediately if the transferor is logged out or busy', async () => {
     assert.equal(await sendInVain((a) => a.control.command('seat-8005', { kind: 'logout' })), [undefined, 1]);
     const talks = (a: FakeCallNode): void => {
       a.control.seatBusy('seat-8005', 'another');
@@ -743,7 +750,7 @@ spec('a phone that forwards its calls', (it) => {
     node.control.onLeg({ kind: 'failed', legId, status: 302, forwardTo });
   };
 
-  it('sends a colleague to another phone, or outside, but not on from there', async () => {
+  it('forwards an internal call once but not a second time', async () => {
     const { clock, a } = await openPair();
     a.register('8003');
     const callId = a.calls('8005', '8003');
@@ -757,7 +764,7 @@ spec('a phone that forwards its calls', (it) => {
     assert.ok(a.said.includes(`480 ${callId}-0`), a.said.join());
   });
 
-  it('sends him to a department, where he waits', async () => {
+  it("forwards a call to a department's queue", async () => {
     const { clock, a } = await openPair();
     a.register('8003');
     const callId = a.calls('8005', '8003');
@@ -769,7 +776,7 @@ spec('a phone that forwards its calls', (it) => {
     );
   });
 
-  it('has no patient of a queue sent anywhere', async () => {
+  it('cannot forward a queue call', async () => {
     const { clock, a } = await openPair();
     await logIn(a, '8005', '1005');
     const callId = a.calls(PATIENT, MAIN);
@@ -780,9 +787,9 @@ spec('a phone that forwards its calls', (it) => {
   });
 });
 
-spec('a call-taker whose phone loses its power in a call', (it) => {
-  it('is asked for the call when it is started anew, or does not register any more', async () => {
-    const { clock, a, b, callId } = await openTalk();
+spec("an agent's phone that loses power during a call", (it) => {
+  it('has its dialog probed when it restarts or its registration expires', async () => {
+    const { clock, a, b, callId } = await openConnectedCall();
     const ask = `UPDATE ${callId}-1`;
     a.register('8005', 'the same');
     a.said.length = 0;
@@ -790,15 +797,15 @@ spec('a call-taker whose phone loses its power in a call', (it) => {
     b.register('8005', 'anew');
     assert.equal(a.said, []);
     await clock.advance(SOON_MS);
-    assert.equal(a.said, [ask], 'told by the partner');
+    assert.equal(a.said, [ask], 'the partner reported the new registration');
     a.register('8005', 'anew');
     assert.equal(a.said, [ask, ask]);
     await clock.advance(140_000);
-    assert.ok(a.said.length > 2, 'nothing more is heard of it');
+    assert.ok(a.said.length > 2, 'the registration has expired');
   });
 
-  it('loses the patient to a colleague', async () => {
-    const { clock, a, b, callId } = await openTalk();
+  it('has its patient offered to a colleague', async () => {
+    const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
     a.control.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'forgotten', isLost: true });
     await clock.advance(SOON_MS);
@@ -807,10 +814,13 @@ spec('a call-taker whose phone loses its power in a call', (it) => {
   });
 });
 
-spec('a patient whose line is cut', (it) => {
-  /** He talks to the call-taker at 8005; another one has called since. @returns who waits, first in line first */
-  async function endTalk(isLost: boolean): Promise<readonly string[]> {
-    const { clock, a, callId } = await openTalk();
+spec('a patient whose call is dropped', (it) => {
+  /**
+   * Ends the patient's call with the agent at 8005 after a second caller has queued.
+   * @returns The queue, first entry first.
+   */
+  async function endConnectedCall(isLost: boolean): Promise<readonly string[]> {
+    const { clock, a, callId } = await openConnectedCall();
     a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
     a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost });
@@ -819,17 +829,17 @@ spec('a patient whose line is cut', (it) => {
     );
   }
 
-  it('is called back, before who has called since', async () => {
-    assert.equal(await endTalk(true), [`${PATIENT} lost`, 'on the line ']);
+  it('is called back ahead of later callers', async () => {
+    assert.equal(await endConnectedCall(true), [`${PATIENT} lost`, 'on the line ']);
   });
 
-  it('is not called back when he has hung up', async () => {
-    assert.equal(await endTalk(false), ['on the line ']);
+  it('is not called back after a normal hang-up', async () => {
+    assert.equal(await endConnectedCall(false), ['on the line ']);
   });
 });
 
-spec('an emergency that hangs up before anybody answers', (it) => {
-  it('is called back, and is one again when he calls another number of the house', async () => {
+spec('an emergency caller who hangs up before being answered', (it) => {
+  it('is called back, and is an emergency again when calling another hospital number', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -840,7 +850,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     assert.equal([entry?.callId, entry?.emergency?.trigger, others], [again, `number ${EMERGENCY}`, []]);
   });
 
-  it('is heard when he calls again, however busy the house is', async () => {
+  it('is accepted when calling again even if the trunk is full', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -851,7 +861,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     assert.equal([a.said.includes(`503 ${other}-0`), a.said.includes(`503 ${again}-0`)], [true, false]);
   });
 
-  it('is an emergency when he calls a department that is closed', async () => {
+  it('is treated as an emergency when calling a closed department', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -866,7 +876,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     assert.equal([entry?.callId, entry?.emergency?.trigger], [again, `number ${EMERGENCY}`]);
   });
 
-  it('is not when he has called the partner, which knows before who is to be called back', async () => {
+  it('is not called back when already in a call on the partner', async () => {
     for (const hasAnswer of [false, true]) {
       const { clock, a, b } = await openPair();
       await logIn(b, '8006', '1006');
@@ -883,7 +893,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     }
   });
 
-  it('is called back when he did so while call control was started anew, unless he is on the line again', async () => {
+  it('is called back after hanging up during a restart, unless on the line again', async () => {
     for (const calls of ['nobody', 'here', 'the partner']) {
       const { clock, a, b } = await openPair();
       const callId = a.calls(PATIENT, EMERGENCY);
@@ -893,7 +903,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
       const next = new FakeCallNode('a', clock, a.facts);
       next.connect(b);
       next.control.expect(past, new Map());
-      // The fake begins anew with its ids, and the first one is his.
+      // The fake restarts its ID sequence; skip the first ID, which the earlier call has.
       next.control.callIdFor('nobody', false);
       if (calls === 'here') next.calls(PATIENT, EMERGENCY);
       if (calls === 'the partner') b.calls(PATIENT, EMERGENCY);
@@ -904,7 +914,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     }
   });
 
-  it('is called back when he did so on his way from a node that died, before anything was known of him', async () => {
+  it('is called back after hanging up during a takeover, before the call state arrived', async () => {
     for (const cause of ['cancelled', 'sent elsewhere']) {
       const { clock, a, b } = await openPair();
       const callId = a.calls(PATIENT, EMERGENCY);
@@ -912,7 +922,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
       const [left] = a.control.calls;
       assert.ok(left);
       a.disconnect();
-      b.comes(callId, left.sipCallId, PATIENT, EMERGENCY, 'a');
+      b.receiveInvite(callId, left.sipCallId, PATIENT, EMERGENCY, 'a');
       b.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause });
       b.control.expect([left], new Map());
       await clock.advance(SOON_MS);
@@ -921,7 +931,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     }
   });
 
-  it('is not when the SIP engine has sent him to the partner, or outside', async () => {
+  it('is not called back when the SIP engine rerouted the call to its fallback', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -929,7 +939,7 @@ spec('an emergency that hangs up before anybody answers', (it) => {
     assert.equal(a.control.waiting, []);
   });
 
-  it('is not when somebody has undone it', async () => {
+  it('is not called back when the emergency was undone', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
@@ -939,13 +949,13 @@ spec('an emergency that hangs up before anybody answers', (it) => {
   });
 });
 
-spec('a patient who is to be called back', (it) => {
-  it('is not called any more when he has called the partner and somebody there has answered him', async () => {
-    const { clock, a, b } = await openTalk();
+spec('a patient with a pending callback', (it) => {
+  it('is not called back after calling again and being answered on the partner', async () => {
+    const { clock, a, b } = await openConnectedCall();
     const [state] = a.control.calls;
     assert.ok(state);
     const place = { departmentId: state.departmentId ?? '', priority: 0, skills: [], arrivedWallMs: 0 };
-    a.control.keepPlace(state, { ...place, trigger: undefined }, 'asked');
+    a.control.requestCallback(state, { ...place, trigger: undefined }, 'asked');
     await logIn(b, '8006', '1006');
     const again = b.calls(`86${PATIENT}`, MAIN);
     await clock.advance(SOON_MS);
@@ -955,8 +965,8 @@ spec('a patient who is to be called back', (it) => {
     assert.equal(a.control.waiting, []);
   });
 
-  it('and calls again waits where he would have waited, and is still called back when nobody answers him', async () => {
-    const { clock, a } = await openTalk();
+  it('keeps the queue position when calling again, and the callback if that call is not answered', async () => {
+    const { clock, a } = await openConnectedCall();
     const asked = a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
     a.control.onLeg({ kind: 'key', legId: `${asked}-0`, key: '2' });
@@ -971,11 +981,14 @@ spec('a patient who is to be called back', (it) => {
   });
 });
 
-spec('a call-taker who calls back whose line was cut', (it) => {
+spec('calling back a dropped call', (it) => {
   async function openCallback(patient: string, dialled: string) {
-    const { clock, a, callId } = await openTalk(patient, dialled);
+    const { clock, a, callId } = await openConnectedCall(patient, dialled);
     a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost: true });
-    /** She has written up the call before, and picks up. @returns where the patient is called */
+    /**
+     * Waits for wrap-up to end and answers at the agent's seat.
+     * @returns The URI at which the patient is called.
+     */
     const pickUp = async (afterMs: number): Promise<string> => {
       await clock.advance(afterMs);
       const [, seatLeg = ''] = /^INVITE (.*)/.exec(a.said.at(-1) ?? '') ?? [];
@@ -987,12 +1000,12 @@ spec('a call-taker who calls back whose line was cut', (it) => {
     return { a, pickUp, attempts };
   }
 
-  it('calls him as the trunk has it, however his carrier has written his number', async () => {
+  it("dials the number in the trunk's format, however the carrier presented it", async () => {
     const { pickUp } = await openCallback(`86${PATIENT}`, MAIN);
     assert.match(await pickUp(31_000), /^sip:\+8613800138000@/);
   });
 
-  it('has him at once when he calls in the same moment', async () => {
+  it("connects the patient's own call if it arrives at the same moment", async () => {
     const { a, pickUp } = await openCallback(PATIENT, EMERGENCY);
     await pickUp(SOON_MS);
     const again = a.calls(PATIENT, MAIN);
@@ -1003,7 +1016,7 @@ spec('a call-taker who calls back whose line was cut', (it) => {
     assert.equal(a.control.waiting, []);
   });
 
-  it('is not asked again when there is no such number', async () => {
+  it('is not retried when the number does not exist', async () => {
     const { a, pickUp, attempts } = await openCallback(PATIENT, MAIN);
     await pickUp(31_000);
     const legId = (a.said.at(-1) ?? '').replace('INVITE ', '');
@@ -1012,7 +1025,7 @@ spec('a call-taker who calls back whose line was cut', (it) => {
     assert.equal(attempts(), []);
   });
 
-  it('has not tried when no line was free', async () => {
+  it('does not count an attempt when no line is free', async () => {
     const { a, pickUp, attempts } = await openCallback(PATIENT, MAIN);
     a.control.lines.isFull = () => true;
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
@@ -1020,15 +1033,15 @@ spec('a call-taker who calls back whose line was cut', (it) => {
     assert.equal(attempts(), [0]);
   });
 
-  it('has a line for an emergency whatever else goes on', async () => {
+  it('gets a line for an emergency even when the trunks are full', async () => {
     const { a, pickUp } = await openCallback(PATIENT, EMERGENCY);
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
     assert.match(await pickUp(SOON_MS), /^sip:/);
   });
 });
 
-spec('a caller who offers nothing', (it) => {
-  async function openNode(changes: Partial<Pick<FakeCallNode, 'isRelayIll' | 'isHasty'>>) {
+spec('an INVITE without SDP', (it) => {
+  async function openNode(changes: Partial<Pick<FakeCallNode, 'isRelayUnhealthy' | 'isHasty'>>) {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     Object.assign(a, changes);
@@ -1043,20 +1056,20 @@ spec('a caller who offers nothing', (it) => {
     return { a, call };
   }
 
-  it('is sent elsewhere while the relay is ill, and has a record', async () => {
-    const { a, call } = await openNode({ isRelayIll: true });
+  it('is rejected with 503 and gets a CDR while rtpengine is failing', async () => {
+    const { a, call } = await openNode({ isRelayUnhealthy: true });
     const callId = await call(MAIN);
     assert.is(a.said[0], `503 ${callId}-0`);
     assert.is(a.records.get(callId), 'refused');
   });
 
-  it('is heard without the relay when it is an emergency', async () => {
-    const { a, call } = await openNode({ isRelayIll: true });
+  it('bypasses a failing rtpengine for an emergency', async () => {
+    const { a, call } = await openNode({ isRelayUnhealthy: true });
     const callId = await call(EMERGENCY);
     assert.equal(a.said, [`200 ${callId}-0`, `INVITE ${callId}-1`]);
   });
 
-  it('but has sent what nobody here can read hears so, unless it is an emergency (RFC 3261 8.2.3)', async () => {
+  it('is rejected with 415 if its body is unsupported, except for an emergency (RFC 3261 8.2.3)', async () => {
     const { a, call } = await openNode({});
     const onIncoming = a.control.onIncoming.bind(a.control);
     a.control.onIncoming = (incoming) => {
@@ -1069,7 +1082,7 @@ spec('a caller who offers nothing', (it) => {
     assert.is(a.said[0], `200 ${heard}-0`);
   });
 
-  it('has no place in the queue when he hangs up at once, and a record all the same', async () => {
+  it('gets a CDR but no queue entry if the caller hangs up immediately', async () => {
     const { a, call } = await openNode({ isHasty: true });
     const callId = await call(MAIN);
     assert.equal([a.control.waiting.length, a.control.calls.length], [0, 0]);
@@ -1077,11 +1090,11 @@ spec('a caller who offers nothing', (it) => {
   });
 });
 
-spec('an emergency that no seat can take without the relay', (it) => {
-  it('goes to the partner as long as that has a service address', async () => {
+spec('an emergency that no seat can take without rtpengine', (it) => {
+  it('goes to the partner as long as the partner holds a service address', async () => {
     const { clock, a } = await openPair();
     await logIn(a, '8005', '1005');
-    a.isRelayIll = true;
+    a.isRelayUnhealthy = true;
     const isSentElsewhere = async (): Promise<boolean> => {
       const legId = `${a.calls(PATIENT, EMERGENCY, 'a', 'm=audio 4000 RTP/SAVP 8')}-0`;
       await clock.advance(SOON_MS);
@@ -1094,13 +1107,13 @@ spec('an emergency that no seat can take without the relay', (it) => {
   });
 });
 
-spec('somebody who calls and calls', (it) => {
+spec('concurrent call limits', (it) => {
   async function openCaller(from: string) {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     a.register('8001');
     await logIn(a, '8001', '1001');
-    /** Undefined: nobody has refused it. */
+    /** Places a call and returns the response status; undefined if there was none. */
     const statusOf = async (dialled: string): Promise<string | undefined> => {
       const callId = a.calls(from, dialled);
       await clock.advance(SOON_MS);
@@ -1112,14 +1125,14 @@ spec('somebody who calls and calls', (it) => {
     return { statusOf, call };
   }
 
-  it('with the password of a phone has four calls outside, and can still call the police and colleagues', async () => {
+  it('allow a seat four external calls, and still allow public emergency and internal numbers', async () => {
     const { statusOf, call } = await openCaller('8007');
     await call(OTHER, 4);
     assert.is(await statusOf(OTHER), '486');
     for (const dialled of ['110', '8001', EMERGENCY]) assert.is.not(await statusOf(dialled), '486', dialled);
   });
 
-  it('with the password of a phone gets no more lines by phones that forward his calls, or put him through', async () => {
+  it("apply to a seat's calls that another phone forwards or transfers", async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     a.register('8006');
@@ -1140,7 +1153,7 @@ spec('somebody who calls and calls', (it) => {
     assert.is(a.control.onReferral(`${talk}-1`, referral), 486);
   });
 
-  it('with the password of a phone does not get more lines by putting through whom he has called', async () => {
+  it('apply to outbound calls that a seat transfers to external numbers', async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     const putThrough = async (): Promise<number> => {
@@ -1160,21 +1173,21 @@ spec('somebody who calls and calls', (it) => {
     assert.equal(statuses, [202, 202, 202, 202, 486]);
   });
 
-  it('from one number outside has a quarter of the lines, and is heard all the same in an emergency', async () => {
+  it('allow one external number a quarter of the lines, and always allow emergencies', async () => {
     const { statusOf, call } = await openCaller(PATIENT);
     await call(MAIN, 100);
     assert.is(await statusOf(MAIN), '486');
     assert.is.not(await statusOf(EMERGENCY), '486');
   });
 
-  it('without a number, or with that of the house, may be many people', async () => {
+  it("do not apply to anonymous callers or the hospital's own number", async () => {
     for (const from of ['', '01065129000']) await (await openCaller(from)).call(MAIN, 102);
   });
 });
 
 spec('emergencies', (it) => {
-  it('are to go elsewhere should this process hang, as long as there is a partner; ordinary calls never', async () => {
-    const { clock, a } = await openTalk();
+  it("arm the engine's fallback only while there is a partner, unlike ordinary calls", async () => {
+    const { clock, a } = await openConnectedCall();
     const urgent = a.calls(OTHER, EMERGENCY);
     await clock.advance(SOON_MS);
     a.disconnect();
@@ -1183,7 +1196,7 @@ spec('emergencies', (it) => {
     assert.equal(a.promised, [`${urgent}-0`]);
   });
 
-  it('get fresh keys first, and then the oldest calls (rule 17)', async () => {
+  it('are rekeyed first, followed by the oldest calls (rule 17)', async () => {
     const { clock, a } = await openPair();
     const sealed: string[] = [];
     for (const [seat, dialled] of [

@@ -21,18 +21,18 @@ async function open(t: TestContext): Promise<RunningEngine> {
   return running;
 }
 
-spec('a running engine', (it) => {
-  it('that is closed leaves a phone ringing: the next one goes on with the call', async (t) => {
+spec('RunningEngine', (it) => {
+  it('does not cancel a ringing phone on close, so that the next engine can resume the call', async (t) => {
     const running = await open(t);
     const phone = await RawSipPeer.open();
     t.defer(() => {
       phone.close();
     });
     const application = await openClient(t, Number(running.controlHostPorts[0]?.split(':').at(-1)));
-    application.say('1|authenticate|cymru|', `2|sip||\r\nINVITE ${phone.uri()} SIP/2.0\r\n\r\n`);
+    application.send('1|authenticate|cymru|', `2|sip||\r\nINVITE ${phone.uri()} SIP/2.0\r\n\r\n`);
     const invite = await phone.expectRequest('INVITE');
     invite.reply(writeSipText('SIP/2.0 180 Ringing', responseHeaders(invite, 'phone')));
-    await application.gets(3);
+    await application.waitForAnswers(3);
     await running.close();
     assert.is(phone.count(isRequest('CANCEL')), 0);
   });

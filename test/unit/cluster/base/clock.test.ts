@@ -5,7 +5,10 @@ import { assert, assertRejects, spec } from '../../../support/spec.js';
 const DAY_MS = 24 * 3600 * 1000;
 const SET_TIMEOUT_MAX_MS = 2 ** 31 - 1;
 
-/** Replaces the platform's timer and monotonic time, so that days pass in no time; nothing else has arrived then. */
+/**
+ * Stubs the platform's timers and monotonic time, so that days pass instantly. setImmediate runs at once, as if no I/O
+ * were pending.
+ */
 function holdPlatformTime(t: { defer(cleanUp: () => unknown): void }) {
   const armed: { delayMs: number; fire: () => void }[] = [];
   const { setTimeout: realSetTimeout, setImmediate: realSetImmediate } = globalThis;
@@ -27,13 +30,13 @@ function holdPlatformTime(t: { defer(cleanUp: () => unknown): void }) {
   return held;
 }
 
-spec('the fake clock', (it) => {
+spec('FakeClock', (it) => {
   it('starts at the times it is given', () => {
     const clock = new FakeClock({ monotonicMs: 5, wallMs: 1000 });
     assert.equal([clock.monotonicMs(), clock.wallMs()], [5, 1000]);
   });
 
-  it('fires timers in the order they fall due, equal ones in the order they were scheduled', async (t) => {
+  it('fires timers by due time, then in scheduling order', async (t) => {
     const clock = new FakeClock();
     const planned = Array.from({ length: 2000 }, (_, order) => ({ dueMs: t.rng.integer(0, 300), order }));
     const fired: typeof planned = [];
@@ -51,7 +54,7 @@ spec('the fake clock', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('fires timers that are set while it advances when they fall within the span', async () => {
+  it('fires timers scheduled during an advance if they fall within the span', async () => {
     const clock = new FakeClock();
     const firedAt: number[] = [];
     const again = (): void => {
@@ -79,7 +82,7 @@ spec('the fake clock', (it) => {
     assert.equal(events, ['continued', 'second timer']);
   });
 
-  it('lets continuations run before the first timer, so that what they cancel does not fire', async () => {
+  it('runs continuations before the first timer, so that they can cancel it', async () => {
     const clock = new FakeClock();
     let isFired = false;
     const timer = clock.schedule(0, () => {
@@ -92,7 +95,7 @@ spec('the fake clock', (it) => {
     assert.not(isFired);
   });
 
-  it('does not fire what is due later or was cancelled', async () => {
+  it('does not fire timers that are due later or cancelled', async () => {
     const clock = new FakeClock();
     const fired: string[] = [];
     const cancelled = clock.schedule(5, () => fired.push('cancelled'));
@@ -120,7 +123,7 @@ spec('the fake clock', (it) => {
     assert.is(clock.wallMs(), 50_000 - 10_000 + 3600_000 + 1000);
   });
 
-  it('hands out what an action throws and keeps the timers behind it', async () => {
+  it("rethrows an action's error and keeps the later timers", async () => {
     const clock = new FakeClock();
     const broken = new Error('broken action');
     let isLaterFired = false;
@@ -136,7 +139,7 @@ spec('the fake clock', (it) => {
     assert.ok(isLaterFired);
   });
 
-  it('refuses to go back, and to advance twice at once', async () => {
+  it('rejects a negative span and a concurrent advance', async () => {
     const clock = new FakeClock();
     assert.instance(await assertRejects(clock.advance(-1)), RangeError);
     assert.instance(await assertRejects(clock.advance(NaN)), RangeError);
@@ -146,7 +149,7 @@ spec('the fake clock', (it) => {
     assert.is(clock.monotonicMs(), 1);
   });
 
-  it('wakes a sleeper early with the reason of its signal, and leaves no timer', async () => {
+  it("rejects an aborted sleep with the signal's reason and leaves no timer", async () => {
     const clock = new FakeClock();
     const aborting = new AbortController();
     const reason = new Error('shutting down');
@@ -158,8 +161,8 @@ spec('the fake clock', (it) => {
   });
 });
 
-spec('the real clock', (it) => {
-  it('does not follow the wall clock when that steps', (t) => {
+spec('RealClock', (it) => {
+  it('keeps monotonic time steady when the wall clock steps', (t) => {
     const clock = new RealClock();
     const realNow = Date.now;
     t.defer(() => {
@@ -198,7 +201,7 @@ spec('the real clock', (it) => {
     assert.ok(isFired);
   });
 
-  it('waits out a delay that is longer than setTimeout knows', (t) => {
+  it('supports a delay beyond the setTimeout limit', (t) => {
     const held = holdPlatformTime(t);
     let firedMs = -1;
     new RealClock().schedule(60 * DAY_MS, () => {
@@ -209,11 +212,11 @@ spec('the real clock', (it) => {
       held.nowMs += next.delayMs;
       next.fire();
     }
-    // Long ones are a millisecond late.
+    // Long timers get 1 ms of slack.
     assert.is(firedMs, 60 * DAY_MS + 1);
   });
 
-  it('lets an exception of the action through to the platform', (t) => {
+  it("propagates an action's exception to the platform", (t) => {
     const held = holdPlatformTime(t);
     new RealClock().schedule(0, () => {
       throw new Error('broken action');
@@ -221,7 +224,7 @@ spec('the real clock', (it) => {
     assert.throws(() => held.armed[0]?.fire(), /broken action/);
   });
 
-  it('has what came during a long turn read before time is up', async (t) => {
+  it('reads input that arrived during a long event loop turn before firing a timer', async (t) => {
     const clock = new RealClock();
     const { port1, port2 } = new MessageChannel();
     t.defer(() => {
@@ -243,7 +246,7 @@ spec('the real clock', (it) => {
     assert.equal(events, ['answer', 'time is up']);
   });
 
-  it('does not fire what was cancelled', async () => {
+  it('does not fire a cancelled timer', async () => {
     const clock = new RealClock();
     let isFired = false;
     const timer = clock.schedule(1, () => {
@@ -254,7 +257,7 @@ spec('the real clock', (it) => {
     assert.not(isFired);
   });
 
-  it('refuses a delay that is not a number', () => {
+  it('rejects a NaN delay', () => {
     assert.throws(() => new RealClock().schedule(NaN, () => undefined), RangeError);
   });
 });

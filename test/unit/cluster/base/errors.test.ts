@@ -16,8 +16,8 @@ const testErrors = defineErrors({
   PLAIN: { message: 'plain', action: 'Nothing.', retryable: false },
 });
 
-spec('operating errors', (it) => {
-  it('carry code, filled texts, details and cause', () => {
+spec('operational errors', (it) => {
+  it('carry a code, filled-in texts, details and a cause', () => {
     const cause = new Error('ENOSPC');
     const details = { node: 'a', freeBytes: 0, list: ['x'] };
     const error = testErrors.DISK_FULL(details, cause);
@@ -38,24 +38,24 @@ spec('operating errors', (it) => {
     assert.not('cause' in error);
   });
 
-  it('refuse a text whose detail is missing, as a programmer’s error', () => {
+  it("throw a TypeError if a template's detail is missing", () => {
     assert.throws(
       () => testErrors.DISK_FULL({ node: 'a', list: [] }),
       (error: unknown) => error instanceof TypeError && error.message.includes('"freeBytes"'),
     );
   });
 
-  it('take details as they are, whatever characters they hold', () => {
+  it('insert details literally, whatever characters they contain', () => {
     const error = testErrors.DISK_FULL({ node: "$& {list} $'", freeBytes: 10n, list: undefined });
     assert.is(error.message, "the disk of $& {list} $' is full: 10 bytes free, undefined");
   });
 
-  it('do not take inherited properties for details', () => {
+  it('do not treat inherited properties as details', () => {
     const errors = defineErrors({ ODD: { message: '{toString}', action: '', retryable: false } });
     assert.throws(() => errors.ODD({}), /needs the detail "toString"/);
   });
 
-  it('are told from other errors, and by code', () => {
+  it('can be distinguished from other errors, and by code', () => {
     assert.ok(isOperatingError(testErrors.PLAIN()));
     assert.ok(isOperatingError(testErrors.PLAIN(), 'PLAIN'));
     assert.not(isOperatingError(testErrors.PLAIN(), 'DISK_FULL'));
@@ -65,13 +65,13 @@ spec('operating errors', (it) => {
 });
 
 spec('an error chain', (it) => {
-  it('is told in one line, outermost first', () => {
+  it('is described in one line, outermost first', () => {
     const inner = new Error('connection refused');
     const middle = new Error('cannot write', { cause: inner });
     assert.is(describeErrorChain(testErrors.PLAIN({}, middle)), 'plain: cannot write: connection refused');
   });
 
-  it('ends at a cause that was met before', () => {
+  it('ends at a cycle and omits a repeated cause', () => {
     const first = new Error('first');
     const second = new Error('second', { cause: first });
     first.cause = second;
@@ -80,7 +80,7 @@ spec('an error chain', (it) => {
     assert.is(describeErrorChain(told), 'cannot open: no such file');
   });
 
-  it('ends when it is absurdly long', () => {
+  it('is truncated when it is too long', () => {
     let error = new Error('0');
     for (let index = 1; index < 5000; index += 1) error = new Error(String(index), { cause: error });
     assert.is(errorChain(error).length, 20);
@@ -103,7 +103,7 @@ spec('an error chain', (it) => {
     assert.is(describeErrorChain(new AggregateError([])), 'AggregateError');
   });
 
-  it('tells thrown values that are no errors, without their content', () => {
+  it('describes thrown non-errors without revealing their content', () => {
     assert.is(describeErrorChain('exit 1'), 'exit 1');
     assert.is(describeErrorChain(undefined), '');
     assert.is(describeErrorChain(null), 'null');

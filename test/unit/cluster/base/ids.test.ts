@@ -13,19 +13,19 @@ function take(count: number, next: () => string): string[] {
   return Array.from({ length: count }, next);
 }
 
-/** By code unit, as the store compares; every id once. */
+/** Asserts that the IDs strictly increase by code unit, as the store compares them. */
 function assertSortedAndUnique(ids: readonly string[]): void {
   const wrongAt = ids.findIndex((id, index) => index > 0 && !((ids[index - 1] ?? '') < id));
   assert.is(wrongAt, -1, `${String(ids[wrongAt - 1])} is not before ${String(ids[wrongAt])}`);
 }
 
-spec('ids', (it) => {
+spec('IDs', (it) => {
   it('have the documented layout', () => {
     const id = sourceAt(new FakeClock({ wallMs: 33 }), 'dr1')();
     assert.match(id, /^0000000011dr1-----000[0-9a-hjkmnp-tv-z]{8}$/);
   });
 
-  it('are unique and sorted, 200,000 of them while the wall clock wanders', (t) => {
+  it('stay unique and sorted across 200,000 IDs while the wall clock jitters', (t) => {
     const clock = new FakeClock({ wallMs: WALL_MS });
     const next = sourceAt(clock);
     const ids = take(200_000, () => {
@@ -47,7 +47,7 @@ spec('ids', (it) => {
     assert.is(idTimeMs(after[0] ?? ''), WALL_MS + 1);
   });
 
-  it('move the time on when the counter of one ms is used up', () => {
+  it('advance the time when the counter of one millisecond overflows', () => {
     const ids = take(70_000, sourceAt(new FakeClock({ wallMs: WALL_MS })));
     assertSortedAndUnique(ids);
     assert.is(idTimeMs(ids[32_767] ?? ''), WALL_MS);
@@ -55,7 +55,7 @@ spec('ids', (it) => {
     assert.is(idTimeMs(ids[65_536] ?? ''), WALL_MS + 2);
   });
 
-  it('never meet those of another node, not even with the same clock and the same seed', () => {
+  it('never collide between nodes, even with the same clock and seed', () => {
     const nodes = ['a', 'b', 'a0', '0a', 'dr', 'aaaaaaaa'];
     const all = nodes.flatMap((node) => take(5000, sourceAt(new FakeClock({ wallMs: WALL_MS }), node)));
     assert.is(new Set(all).size, all.length);
@@ -69,7 +69,7 @@ spec('ids', (it) => {
     assert.is(new Set(all).size, all.length);
   });
 
-  it('neither stop nor wrap with a clock at the end of any counter', () => {
+  it('keep working without wrapping when the clock is at an integer boundary', () => {
     for (const wallMs of [-5, 0, 2 ** 31 - 2, 2 ** 32 - 2, 2 ** 48 - 2, 2 ** 53 - 2]) {
       const clock = new FakeClock({ wallMs });
       const next = sourceAt(clock);
@@ -82,17 +82,17 @@ spec('ids', (it) => {
     }
   });
 
-  it('take a clock beyond 48 bits for one at their end', () => {
+  it('clamp a clock beyond 48 bits to the maximum', () => {
     assert.is(idTimeMs(sourceAt(new FakeClock({ wallMs: 2 ** 53 - 2 }))()), 2 ** 48 - 1);
   });
 
-  it('tell the time at which they were made', () => {
+  it('contain their creation time', () => {
     for (const wallMs of [0, 1, WALL_MS + 0.7, 2 ** 48 - 1]) {
       assert.is(idTimeMs(sourceAt(new FakeClock({ wallMs }))()), Math.floor(wallMs));
     }
   });
 
-  it('are told from other texts', () => {
+  it('are distinguished from malformed strings', () => {
     const id = sourceAt(new FakeClock({ wallMs: WALL_MS }))();
     const others = [
       '',
@@ -108,7 +108,7 @@ spec('ids', (it) => {
     }
   });
 
-  it('are refused for a name that is no node name', () => {
+  it('require a valid node name', () => {
     for (const node of ['', 'A', 'node-a', 'ninechars', 'a b', 'ä', 'a\n']) {
       assert.throws(() => sourceAt(new FakeClock(), node), /is no node name/);
     }

@@ -35,8 +35,8 @@ function sendRaw(path: string, text: string): Promise<string> {
   });
 }
 
-spec('local requests', (it) => {
-  it('a request is answered with what the method returns', async (t) => {
+spec('local RPC', (it) => {
+  it("responds with the method's return value", async (t) => {
     const path = await serve(t, { add: (params) => Number(params['one']) + Number(params['two']) });
     const result = await callRpc({
       path,
@@ -48,7 +48,7 @@ spec('local requests', (it) => {
     assert.is(result, 3);
   });
 
-  it("the method's operating error arrives with its code and action", async (t) => {
+  it('passes on an operational error with its code and action', async (t) => {
     const fields = { code: 'X_TEST', message: 'no', action: 'Do this.', retryable: true };
     const path = await serve(t, {
       fail: () => {
@@ -66,7 +66,7 @@ spec('local requests', (it) => {
     );
   });
 
-  it('what is wrong with the fields of a document arrives; other details stay where they are', async (t) => {
+  it('passes on config problems but no other error details', async (t) => {
     const problems = [{ path: 'numbers[0].id', problem: 'twice', fix: 'Give another.' }];
     const fields = { code: 'X_TEST', message: 'no', action: 'Do this.', retryable: false };
     const path = await serve(t, {
@@ -79,14 +79,14 @@ spec('local requests', (it) => {
     assert.equal((error as OperatingError).details, { problems });
   });
 
-  it('an unknown method is refused with those that exist, also one that every object has', async (t) => {
+  it('rejects an unknown or inherited method and lists the known ones', async (t) => {
     const path = await serve(t, { status: () => 1 });
     for (const method of ['statsu', 'constructor']) {
       await assertRejects(callRpc({ path, method, deadlineMs: 2000, clock }), /known are: status/);
     }
   });
 
-  it('rubbish is answered with an error and the server goes on', async (t) => {
+  it('answers malformed input with an error and keeps serving', async (t) => {
     const path = await serve(t, { status: () => 'alive' });
     for (const rubbish of [
       'hello\n',
@@ -100,18 +100,18 @@ spec('local requests', (it) => {
     assert.is(await callRpc({ path, method: 'status', deadlineMs: 2000, clock }), 'alive');
   });
 
-  it('a line without an end closes that connection only', async (t) => {
+  it('closes only the connection that sends an overlong line', async (t) => {
     const path = await serve(t, { status: () => 'alive' });
     assert.is(await sendRaw(path, 'x'.repeat(REQUEST_BYTES_MAX + 100_000)), '');
     assert.is(await callRpc({ path, method: 'status', deadlineMs: 2000, clock }), 'alive');
   });
 
-  it('a method that never answers ends at the deadline', async (t) => {
+  it('times out a method that never responds', async (t) => {
     const path = await serve(t, { hang: () => new Promise(() => undefined) });
     await assertRejects(callRpc({ path, method: 'hang', deadlineMs: 50, clock }), /no answer to "hang"/);
   });
 
-  it('nobody there is an error that names the path', async () => {
+  it('reports an unreachable socket with its path', async () => {
     await assertRejects(
       callRpc({ path: '/nonexistent/x.sock', method: 'x', deadlineMs: 500, clock }),
       /nobody answers at/,

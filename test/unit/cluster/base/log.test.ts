@@ -20,7 +20,7 @@ function openTestLog(options: { level?: 'debug' | 'info' } = {}) {
   return { log, lines, records: () => lines.map((line) => JSON.parse(line) as Record<string, unknown>) };
 }
 
-/** Writes through `write` once per secret field; none may come out, and every line must. */
+/** Calls `write` once per secret field, and asserts that each line is logged without the secret. */
 function assertNothingLeaks(write: (log: Log, secret: Record<string, unknown>, field: string) => void): void {
   for (const [index, field] of REDACTED_FIELDS.entries()) {
     const value = index % 2 === 0 ? NAME : PASSWORD;
@@ -71,7 +71,7 @@ spec('the log', (it) => {
     assert.is(records()[0]?.['kept'], 1);
   });
 
-  it('lets no secret out at the top, one or two levels deep, or within a list', () => {
+  it('redacts secrets at the top level, one or two levels deep, and in arrays', () => {
     assertNothingLeaks((log, secret) => {
       log.info(secret, 'x');
     });
@@ -86,13 +86,13 @@ spec('the log', (it) => {
     });
   });
 
-  it('lets no secret out when it is an object itself', () => {
+  it('redacts a secret whose value is an object', () => {
     assertNothingLeaks((log, secret, field) => {
       log.info({ call: { [field]: { inner: { deep: secret[field] } }, kept: 'kept' } }, 'x');
     });
   });
 
-  it('lets no secret out of the fields of a child log, also of a child of it', () => {
+  it('redacts secrets in child and grandchild loggers', () => {
     assertNothingLeaks((log, secret) => {
       childLog(log, secret).info('x');
     });
@@ -107,7 +107,7 @@ spec('the log', (it) => {
     });
   });
 
-  it('lets no secret out of an error, however deep it carries it', () => {
+  it('redacts secrets at any depth of an error', () => {
     assertNothingLeaks((log, secret) => {
       log.warn({ err: STORE_AWAY(secret) }, 'x');
     });
@@ -126,7 +126,7 @@ spec('the log', (it) => {
     });
   });
 
-  it('lets no secret out through values for a message’s placeholders', () => {
+  it('drops placeholder values, which could contain secrets', () => {
     assertNothingLeaks((log, secret, field) => {
       log.info({ kept: 'kept' }, 'caller %s %o', secret[field], secret);
     });
@@ -135,7 +135,7 @@ spec('the log', (it) => {
     });
   });
 
-  it('tells the whole chain of an error with code and action', () => {
+  it("logs an error's whole chain with its code and action", () => {
     const { log, records } = openTestLog();
     const refused = Object.assign(new Error('connect refused'), { code: 'ECONNREFUSED' });
     log.warn(

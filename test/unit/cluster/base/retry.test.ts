@@ -10,7 +10,7 @@ const { AWAY, REFUSED } = defineErrors({
   REFUSED: { message: 'refused', action: 'Ask.', retryable: false },
 });
 
-/** The longest wait the jitter allows, so that times can be foretold. */
+/** Always picks the longest delay that the jitter allows, so that times are predictable. */
 const LONGEST: Rng = { ...seededRng('unused'), fraction: () => 1 };
 
 type Outcome<T> = { value: T } | { error: unknown } | undefined;
@@ -77,7 +77,7 @@ spec('retry', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('spreads its waits evenly between nothing and the maximum', async () => {
+  it('spreads its delays evenly between zero and the maximum', async () => {
     const { clock, run } = bench();
     const startedAt: number[] = [];
     run(
@@ -95,15 +95,15 @@ spec('retry', (it) => {
     assert.ok(Math.min(...waits) < 5 && Math.max(...waits) > 95 && Math.max(...waits) < 100);
   });
 
-  it('tells each attempt its number and what is left of the deadline', async () => {
+  it('passes each attempt its number and the remaining time', async () => {
     const { clock, run } = bench();
-    const told: [number, number][] = [];
+    const attempts: [number, number][] = [];
     run(({ attempt, remainingMs }) => {
-      told.push([attempt, remainingMs]);
+      attempts.push([attempt, remainingMs]);
       return Promise.reject(AWAY());
     });
     await clock.advance(10_000);
-    assert.equal(told, [
+    assert.equal(attempts, [
       [1, 10_000],
       [2, 9900],
       [3, 9700],
@@ -126,7 +126,7 @@ spec('retry', (it) => {
     assert.is((error as Error).message, 'writing to the store failed 2 times');
   });
 
-  it('hands out a failure that is not retryable as it is, at once', async () => {
+  it('rethrows a non-retryable failure immediately and unchanged', async () => {
     const { clock, run } = bench();
     const failures = [REFUSED(), new Error('a programmer’s error')];
     for (const failure of failures) {
@@ -137,7 +137,7 @@ spec('retry', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('asks isRetryable instead when it is given', async () => {
+  it('uses isRetryable when it is given', async () => {
     const { clock, run } = bench();
     let attempts = 0;
     const outcome = run(
@@ -201,7 +201,7 @@ spec('retry', (it) => {
       return Promise.reject(AWAY());
     };
     const outcomes = [0, -5].map((deadlineMs) => run(operation, { deadlineMs }));
-    // Due at the same moment, the end of the wait comes before or after the deadline's timer.
+    // The delay and the deadline expire together, and either timer may fire first.
     outcomes.push(run(operation, { deadlineMs: 100, delayMs: 100 }));
     await clock.advance(1000);
     for (const outcome of outcomes)
@@ -213,7 +213,7 @@ spec('retry', (it) => {
     const { clock, run } = bench();
     let isStalled = false;
     let attempts = 0;
-    // The wait's timer fires, late, in the same turn in which the deadline has passed already.
+    // The delay's timer fires late, in a turn in which the deadline has already passed.
     const lateClock = Object.assign(Object.create(clock) as FakeClock, {
       monotonicMs: () => clock.monotonicMs() + (isStalled ? 60_000 : 0),
       schedule: clock.schedule.bind(clock),
@@ -233,7 +233,7 @@ spec('retry', (it) => {
     assert.is(attempts, 1);
   });
 
-  it('stops with the reason of the caller, in an attempt and in a wait', async () => {
+  it('rejects with the abort reason, both during an attempt and during a delay', async () => {
     for (const operation of [() => new Promise<never>(() => undefined), () => Promise.reject(AWAY())]) {
       const { clock, run } = bench();
       const aborting = new AbortController();
@@ -247,7 +247,7 @@ spec('retry', (it) => {
     }
   });
 
-  it('does not begin for a caller that aborted before', async () => {
+  it('does not start if the signal is already aborted', async () => {
     const { clock, run } = bench();
     const outcome = run(() => Promise.reject(new Error('begun')), { signal: AbortSignal.abort('gone') });
     await clock.advance(0);
@@ -267,7 +267,7 @@ spec('retry', (it) => {
     assert.ok(isOperatingError(errorOf(outcome()), 'RETRY_DEADLINE_EXCEEDED'));
   });
 
-  it('goes on for thousands of attempts without a wait that is not a number', async () => {
+  it('survives thousands of attempts without a NaN delay', async () => {
     const { clock, run } = bench();
     const outcome = run(
       ({ attempt }) => (attempt < 3000 ? Promise.reject(AWAY()) : Promise.resolve(attempt)),
@@ -278,7 +278,7 @@ spec('retry', (it) => {
     assert.equal(outcome(), { value: 3000 });
   });
 
-  it('refuses to try less than once', async () => {
+  it('rejects attemptsMax below 1', async () => {
     const { clock, run } = bench();
     const outcome = run(() => Promise.resolve(1), { attemptsMax: 0 });
     await clock.advance(0);

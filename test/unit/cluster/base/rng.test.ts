@@ -13,8 +13,8 @@ function chiSquared(rng: Rng, span: number, draws: number): number {
 }
 
 spec('the seeded generator', (it) => {
-  it('gives the words of sfc32 for its seed, on every machine', () => {
-    // Calculated apart from this code, with arbitrary-precision integers, from the SHA-256 of the seed.
+  it('produces the sfc32 sequence for its seed, on every machine', () => {
+    // Computed independently from the SHA-256 of the seed, with arbitrary-precision integers.
     const rng = seededRng('wardline');
     const words = Array.from({ length: 6 }, () => rng.fraction() * 2 ** 32);
     assert.equal(words, [642621894, 3782212584, 469453494, 1888405784, 3754368278, 440137550]);
@@ -52,7 +52,7 @@ spec('the seeded generator', (it) => {
     const draws = 20_000;
     let low = 0;
     for (let index = 0; index < draws; index += 1) if (rng.integer(0, span - 1) < 2 ** 30) low += 1;
-    // A bare remainder gives one half here instead of one third.
+    // A plain modulo would give one half here instead of one third.
     assert.ok(Math.abs(low / draws - 1 / 3) < 0.02, `share of the lowest third: ${String(low / draws)}`);
   });
 
@@ -62,13 +62,13 @@ spec('the seeded generator', (it) => {
     assert.ok(Math.max(...values) > 2 ** 31 && Math.min(...values) >= 0);
   });
 
-  it('picks every item, and refuses an empty list', () => {
+  it('picks every item, and rejects an empty list', () => {
     const rng = seededRng('pick');
     assert.is(new Set(Array.from({ length: 100 }, () => rng.pick(['a', 'b', 'c']))).size, 3);
     assert.throws(() => rng.pick([]), RangeError);
   });
 
-  it('refuses ranges it cannot draw from evenly', () => {
+  it('rejects ranges that it cannot draw from uniformly', () => {
     const rng = seededRng('ranges');
     const refused: [number, number][] = [
       [2, 1],
@@ -83,11 +83,11 @@ spec('the seeded generator', (it) => {
 });
 
 spec('the system generator', (it) => {
-  it('gives the number of bytes asked for, never the same twice', () => {
+  it('returns the requested number of bytes, and never repeats them', () => {
     const rng = systemRng();
     assert.is(rng.bytes(0).length, 0);
     const draws = new Set(Array.from({ length: 100 }, () => Buffer.from(rng.bytes(16)).toString('hex')));
     assert.is(draws.size, 100);
-    assert.ok(chiSquared(rng, 10, 10_000) < 45, 'far from even: once in a million runs by chance');
+    assert.ok(chiSquared(rng, 10, 10_000) < 45, 'not uniform (happens by chance once in a million runs)');
   });
 });

@@ -1,4 +1,4 @@
-/** Against the real program systemd-notify and a real receiver, and against a stand-in for the program on the PATH. */
+/** Tests against the real systemd-notify with a real receiver, and against a stub of the program on the PATH. */
 import { execFileSync, spawn } from 'node:child_process';
 import {
   closeSync,
@@ -26,7 +26,7 @@ interface Cleaning {
 const WATCHDOG_USEC = '30000000';
 const INTERVAL_MS = 10_000;
 
-/** Text that grows; `until` settles with the first growth after which it matches. */
+/** Accumulates text. `until` resolves as soon as the text matches. */
 class Heard {
   text = '';
   readonly #listeners = new Set<() => void>();
@@ -56,7 +56,7 @@ class Heard {
 function temporaryFolder(t: Cleaning): string {
   const folder = mkdtempSync(join(tmpdir(), 'notify-'));
   t.defer(() => {
-    // A program that was started last may still write there.
+    // A recently spawned program may still be writing there.
     rmSync(folder, { recursive: true, maxRetries: 10, retryDelay: 100 });
   });
   return folder;
@@ -94,7 +94,7 @@ function skipUnlessInstalled(t: Cleaning, programs: readonly string[]): void {
   if (missing.length > 0) t.skip(`not installed here: ${missing.join(', ')}`);
 }
 
-/** socat as the service manager. What it hears comes as plain text, datagram after datagram. */
+/** Runs socat as the service manager. It prints each received datagram as plain text. */
 async function openReceiver(t: Cleaning): Promise<{ socketPath: string; heard: Heard }> {
   skipUnlessInstalled(t, ['socat', 'systemd-notify']);
   const folder = temporaryFolder(t);
@@ -103,7 +103,8 @@ async function openReceiver(t: Cleaning): Promise<{ socketPath: string; heard: H
   const socat = spawn('socat', ['-u', `UNIX-RECV:${socketPath}`, '-'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  // It keeps the descriptor by which systemd-notify sees that its message was read; its end frees the programs.
+  // socat holds the descriptor on which systemd-notify waits for its message to be read. Killing socat releases those
+  // programs.
   t.defer(() => {
     socat.kill('SIGKILL');
   });
@@ -116,8 +117,8 @@ async function openReceiver(t: Cleaning): Promise<{ socketPath: string; heard: H
 }
 
 /**
- * Puts stand-ins for both programs on the PATH: each call of the one, and each line that the other is to pass on, is
- * added in brackets to what is heard.
+ * Puts stubs for systemd-notify and socat on the PATH. Each call of the first and each line written to the second is
+ * recorded in brackets.
  */
 function standInForProgram(
   script: string,
@@ -168,12 +169,12 @@ function open(socketPath: string | undefined, watchdogUsec: string | undefined, 
   return { notify, clock, log };
 }
 
-/** Programs that were started and have not ended, those of the watchdog excepted: they do not hold the process. */
+/** Counts running child processes, except the watchdog's, which does not keep the process alive. */
 function programsRunning(): number {
   return process.getActiveResourcesInfo().filter((kind) => kind === 'ProcessWrap').length;
 }
 
-/** Sends one more sentence and waits for it: a sign of life sent before it would have come before it. */
+/** Sends a final status line and waits for it; any earlier keepalive would have arrived first. */
 async function assertNeverFed(
   notify: ServiceNotify,
   program: { calls: () => string; heard: Heard },
@@ -183,7 +184,10 @@ async function assertNeverFed(
   assert.not.match(program.calls(), 'WATCHDOG');
 }
 
-/** Lowers the limit of this process and uses up what is left; the hard limit stays, so it can be raised again. */
+/**
+ * Lowers this process's descriptor limit and uses up the rest. The hard limit is unchanged, so the limit can be
+ * restored.
+ */
 function exhaustDescriptors(t: Pick<Cleaning, 'defer'>): void {
   const setLimit = (limit: string): void => {
     execFileSync('prlimit', ['--pid', String(process.pid), `--nofile=${limit}:`]);
@@ -201,7 +205,7 @@ function exhaustDescriptors(t: Pick<Cleaning, 'defer'>): void {
   try {
     while (opened.length < 200) opened.push(openSync('/dev/null', 'r'));
   } catch {
-    // Now none is left.
+    // All descriptors are now in use.
   }
   t.defer(() => {
     for (const descriptor of opened) closeSync(descriptor);
@@ -210,7 +214,7 @@ function exhaustDescriptors(t: Pick<Cleaning, 'defer'>): void {
 }
 
 spec('service notification', (it) => {
-  it('says READY=1, its sentence and its process id to the manager', async (t) => {
+  it('sends READY=1, its status and its PID to the manager', async (t) => {
     const { socketPath, heard } = await openReceiver(t);
     open(socketPath, undefined, t).notify.ready('two trunks up');
     await heard.until(/BARRIER/);
@@ -219,14 +223,14 @@ spec('service notification', (it) => {
     assert.match(heard.text, `MAINPID=${String(process.pid)}`);
   });
 
-  it('says a sentence without saying READY again', async (t) => {
+  it('sends a status without repeating READY', async (t) => {
     const { socketPath, heard } = await openReceiver(t);
     open(socketPath, undefined, t).notify.status('catching up');
     await heard.until(/STATUS=catching up/);
     assert.not.match(heard.text, /READY/);
   });
 
-  it('lets no line of a sentence become a variable of its own', async (t) => {
+  it('prevents a status from injecting protocol variables', async (t) => {
     const { socketPath, heard } = await openReceiver(t);
     open(socketPath, undefined, t).notify.status('broken\nMAINPID=1\0\nREADY=1');
     await heard.until(/BARRIER/);
@@ -248,15 +252,15 @@ spec('service notification', (it) => {
       notify.ready();
       notify.status('x');
       notify.startWatchdog(() => Promise.reject(new Error('asked for nobody')));
-      assert.is(clock.pendingTimers, 0, 'a liveness check was asked for');
+      assert.is(clock.pendingTimers, 0, 'a liveness check was scheduled');
     }
     assert.is(programsRunning(), before);
     standInForProgram('', t);
     open('/nowhere', undefined, t).notify.ready();
-    assert.is(programsRunning(), before + 1, 'with a manager this test would see the program');
+    assert.is(programsRunning(), before + 1, 'with a manager, the program would be visible to this test');
   });
 
-  it('sends sentences one after the other, and of many only the last', async (t) => {
+  it('sends statuses one at a time and coalesces a burst to the latest', async (t) => {
     const { calls, heard } = standInForProgram('', t);
     const { notify } = open('/nowhere', undefined, t);
     notify.ready('one');
@@ -265,7 +269,7 @@ spec('service notification', (it) => {
     assert.match(calls(), /^\[--ready --pid=\d+ --status=one\]\n\[--pid=\d+ --status=four\]\n$/);
   });
 
-  it('does not lose READY behind a sentence that is being sent', async (t) => {
+  it('keeps READY when it is queued behind a status in flight', async (t) => {
     const { heard } = standInForProgram('', t);
     const { notify } = open('/nowhere', undefined, t);
     notify.status('opening');
@@ -276,7 +280,7 @@ spec('service notification', (it) => {
   });
 });
 
-spec('service notification that fails', (it) => {
+spec('service notification failures', (it) => {
   it('logs the first failure only, until a message gets through', async (t) => {
     const { heard, program } = standInForProgram('[ -e "$0.works" ]', t);
     const { notify, log } = open('/nowhere', undefined, t);
@@ -290,7 +294,7 @@ spec('service notification that fails', (it) => {
     writeFileSync(`${program}.works`, '');
     await say('three');
     assert.is(log.count(/was not notified/), 1);
-    // Sent only once "three" has got through.
+    // This is sent only after "three" has been delivered.
     await say('four');
     rmSync(`${program}.works`);
     await say('five');
@@ -299,7 +303,7 @@ spec('service notification that fails', (it) => {
     assert.is(log.count(/was not notified/), 2);
   });
 
-  it('goes on without the program', async (t) => {
+  it('keeps running when the program is missing', async (t) => {
     const folder = temporaryFolder(t);
     setVariable('PATH', folder, t);
     const { notify, log, clock } = open('/nowhere', WATCHDOG_USEC, t);
@@ -310,7 +314,7 @@ spec('service notification that fails', (it) => {
     assert.is(log.count(/was not notified/), 1);
   });
 
-  it('goes on without file descriptors, and is heard again when there are some', async (t) => {
+  it('keeps running without file descriptors, and notifies again once there are some', async (t) => {
     const { heard } = standInForProgram('', t);
     const { notify, log } = open('/nowhere', undefined, t);
     skipUnlessInstalled(t, ['prlimit']);
@@ -330,7 +334,7 @@ spec('service notification that fails', (it) => {
 });
 
 spec('the watchdog', (it) => {
-  it('is fed at once and every third of its time, while the process is alive', async (t) => {
+  it('is fed immediately and every third of its timeout while the process is alive', async (t) => {
     const { heard } = standInForProgram('', t);
     const { notify, clock, log } = open('/nowhere', WATCHDOG_USEC, t);
     const askedAt: number[] = [];
@@ -357,7 +361,7 @@ spec('the watchdog', (it) => {
     assert.is(asked, 5);
     await assertNeverFed(notify, program);
     assert.is(log.count(/liveness check failed/), 2);
-    assert.is(log.count(/"level":"error"/), 1, 'one miss is no trouble');
+    assert.is(log.count(/"level":"error"/), 1, 'a single miss is not an error');
     assert.match(log.text, 'relay is deaf');
   });
 
@@ -373,7 +377,7 @@ spec('the watchdog', (it) => {
     assert.match(log.text, /passed again/);
   });
 
-  it('is not fed while a check hangs, which is asked only once and logged', async (t) => {
+  it('is not fed while a check hangs, and the check is started and logged only once', async (t) => {
     const program = standInForProgram('', t);
     const { notify, clock, log } = open('/nowhere', WATCHDOG_USEC, t);
     let asked = 0;
@@ -387,7 +391,7 @@ spec('the watchdog', (it) => {
     assert.is(log.count(/does not answer/), 1);
   });
 
-  it('is not fed after stop, not even by a check that was under way', async (t) => {
+  it('is not fed after stop, even by a check in flight', async (t) => {
     const program = standInForProgram('', t);
     const { notify, clock } = open('/nowhere', WATCHDOG_USEC, t);
     notify.startWatchdog(async () => {
@@ -400,9 +404,9 @@ spec('the watchdog', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('is fed again after the line to the manager has broken, which is logged', async (t) => {
+  it('is fed again after the channel to the manager breaks, and the break is logged', async (t) => {
     const { heard, program } = standInForProgram('', t);
-    // One word, and it ends.
+    // Make the stub exit after one line.
     const line = join(dirname(program), 'socat');
     writeFileSync(
       line,
@@ -417,7 +421,7 @@ spec('the watchdog', (it) => {
     assert.is(log.count(/was not notified/), 1);
   });
 
-  it('is left alone when the manager wants none or names no time', (t) => {
+  it('is disabled if the manager sets no valid timeout', (t) => {
     for (const watchdogUsec of [undefined, '', 'soon', '0', '-1']) {
       const { notify, clock, log } = open('/nowhere', watchdogUsec, t);
       notify.startWatchdog(() => Promise.reject(new Error('asked')));

@@ -4,8 +4,8 @@ import { assert, spec } from '../../../support/spec.js';
 
 const HOUR_MS = 3_600_000;
 
-spec('a steady clock', (it) => {
-  it('goes on as before when the clock of the machine is set, until it is told to follow', async () => {
+spec('SteadyClock', (it) => {
+  it('ignores a step of the system clock until follow is called', async () => {
     const machine = new FakeClock();
     const clock = new SteadyClock(machine);
     const startMs = machine.wallMs();
@@ -17,7 +17,7 @@ spec('a steady clock', (it) => {
     assert.is(clock.follow(), 0);
   });
 
-  it('shows at once what the clock of the machine was corrected by', () => {
+  it('follows small corrections of the system clock immediately', () => {
     const machine = new FakeClock();
     const clock = new SteadyClock(machine);
     for (let times = 0; times < 5; times += 1) {

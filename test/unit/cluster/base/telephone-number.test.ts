@@ -19,8 +19,8 @@ const NEW_YORK: NumberPlan = {
 const findIn = (spellings: readonly string[], typed: string, plan: NumberPlan): boolean =>
   spellings.every((written) => written.includes(commonDigits(typed, plan)));
 
-spec('the digits that a number is looked for by', (it) => {
-  it('are in every spelling of it, whichever somebody types', () => {
+spec('search digits of a telephone number', (it) => {
+  it('occur in every format of the number, whichever format is typed', () => {
     const numbers: readonly (readonly [NumberPlan, readonly string[]])[] = [
       [BEIJING, ['+861065128888', '01065128888', '861065128888', '+8601065128888', '65128888']],
       [BEIJING, ['+862165128888', '02165128888', '008602165128888']],
@@ -32,14 +32,14 @@ spec('the digits that a number is looked for by', (it) => {
       for (const typed of spellings) assert.ok(findIn(spellings, typed, plan), typed);
   });
 
-  it('of a part of a number are in those that have it', () => {
+  it('occur in every number that contains a typed partial number', () => {
     assert.ok(findIn(['+861065128888', '01065128888'], '010-6512', BEIJING));
     assert.ok(findIn(['+8613912345678', '13912345678'], '+86 139', BEIJING));
     for (const part of ['120', '8002', '0888', '1391234'])
-      assert.is(commonDigits(part, BEIJING), part, 'it may be the end of one');
+      assert.is(commonDigits(part, BEIJING), part, 'it may be the end of a number');
   });
 
-  it('are some, whatever is typed', () => {
+  it('are never empty', () => {
     assert.equal(
       ['+86', '0', '00', '-'].map((typed) => commonDigits(typed, BEIJING)),
       ['86', '0', '00', '-'],

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, RealClock } from '../../../../cluster/base/clock.js';
 import {
-  HealthWatch,
+  HealthMonitor,
   keepalivedProbe,
   listenerProbe,
   probeDaemon,
@@ -23,7 +23,7 @@ const held = { address: '10.77.0.11', isHeld: true };
 const free = { address: '10.77.0.12', isHeld: false };
 
 spec('node report', (it) => {
-  it('the sentence has the worst news', () => {
+  it('summarises the worst problem first', () => {
     const down = { name: 'rtpengine', state: 'down', detail: 'no answer' } as const;
     const starting = { name: 'redis-partner', state: 'starting', detail: 'cannot reach 10.77.0.2' } as const;
     assert.is(describeNode([up], [held, free]), 'holds 10.77.0.11; every daemon answers');
@@ -33,7 +33,7 @@ spec('node report', (it) => {
     assert.is(describeNode([up], [held], ['heartbeat path lost']), 'holds 10.77.0.11; heartbeat path lost');
   });
 
-  it('a report replaces the one before as a whole', async (t) => {
+  it('replaces the previous report atomically', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'status.json');
@@ -42,7 +42,7 @@ spec('node report', (it) => {
       daemons: [up],
       serviceAddresses: [held],
       voters: [],
-      islandSinceWallMs: null,
+      isolatedSinceWallMs: null,
       isFenced: false,
     };
     await writeNodeReport(path, report);
@@ -51,11 +51,11 @@ spec('node report', (it) => {
     assert.equal(await readdir(folder), ['status.json']);
   });
 
-  it('a daemon that takes a question and never answers, or breaks off, is down', async (t) => {
+  it('reports a daemon as down if it never responds or truncates its response', async (t) => {
     const never = new Promise<never>(() => undefined);
     const hanging = await probeDaemon({ name: 'x', ask: () => never }, clock);
     assert.equal(hanging, { name: 'x', state: 'down', detail: 'gives no answer', isSilent: true });
-    // Bytes that go on coming keep a socket from being idle: its own timeout would never come.
+    // Incoming bytes keep the socket from being idle, so its own timeout would never fire.
     const server = createServer((socket) => {
       socket.write('HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n');
       setTimeout(() => socket.destroy(), 50);
@@ -67,7 +67,7 @@ spec('node report', (it) => {
     assert.is(broken.state, 'down');
   });
 
-  it('a process that listens is there, however busy it is, and only a refusal says that it is gone', async (t) => {
+  it('reports a listening process as up, and as gone only if the connection is refused', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'admin.sock');
@@ -82,25 +82,25 @@ spec('node report', (it) => {
     assert.ok(noFolder.isSilent, noFolder.detail);
   });
 
-  it('a daemon that does not answer is down with the reason, never an exception', async () => {
+  it('reports a failed probe as down with its reason, without throwing', async () => {
     const health = await probeDaemon(
       { name: 'x', ask: () => Promise.reject(new Error('gone\nfor good')) },
       clock,
     );
     assert.equal(health, { name: 'x', state: 'down', detail: 'gone' });
-    const watch = new HealthWatch(
+    const watch = new HealthMonitor(
       [rtpengineProbe(1), keepalivedProbe({ pid: '/nonexistent', verdict: '/nonexistent' })],
       clock,
     );
     assert.equal(watch.last, []);
-    await watch.look();
+    await watch.check();
     assert.equal(
       watch.last.map(({ name, state }) => `${name} ${state}`),
       ['rtpengine down', 'keepalived down'],
     );
   });
 
-  it('a keepalived that must not start says why', async (t) => {
+  it('gives the reason why keepalived was prevented from starting', async (t) => {
     const folder = makeFolder(t);
     const files = { pid: `${folder}/pid`, verdict: `${folder}/verdict` };
     await writeFile(files.pid, String(process.pid));
@@ -115,13 +115,13 @@ spec('node report', (it) => {
     });
   });
 
-  it('a daemon is in its state since that began, whatever it says of itself meanwhile', async () => {
+  it("keeps the time at which a daemon's state began until the state changes", async () => {
     const fake = new FakeClock({ wallMs: 60_000 });
     let answer: Omit<DaemonHealth, 'name'> = { state: 'starting', detail: 'x', sinceWallMs: 48_000 };
-    const watch = new HealthWatch([{ name: 'x', ask: () => Promise.resolve(answer) }], fake);
+    const watch = new HealthMonitor([{ name: 'x', ask: () => Promise.resolve(answer) }], fake);
     const sinceOf = async (next: Omit<DaemonHealth, 'name'>): Promise<number | undefined> => {
       answer = next;
-      await watch.look();
+      await watch.check();
       await fake.advance(1000);
       return watch.last[0]?.sinceWallMs;
     };
@@ -131,7 +131,7 @@ spec('node report', (it) => {
     assert.is(await sinceOf({ state: 'up', detail: 'z' }), 62_000);
   });
 
-  it("the fields of redis's INFO are read", () => {
+  it('parses the fields of Redis INFO', () => {
     const info = parseRedisInfo('# Replication\r\nrole:slave\r\nmaster_link_status:up\r\n');
     assert.is(info.get('role'), 'slave');
     assert.is(info.get('master_link_status'), 'up');

@@ -1,14 +1,14 @@
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import type { DaemonHealth } from '../../../../cluster/health/daemon-probe.js';
-import { MajorityWatch } from '../../../../cluster/health/quorum-monitor.js';
+import { QuorumMonitor } from '../../../../cluster/health/quorum-monitor.js';
 import { assert, spec } from '../../../support/spec.js';
 
-spec('a node', (it) => {
-  it('is cut off when its store has had no leader for 3 s, whatever it says meanwhile, until it has one', async () => {
+spec('quorum monitor', (it) => {
+  it('reports no quorum after 3 s without a store leader, until there is one again', async () => {
     const clock = new FakeClock();
-    const watch = new MajorityWatch(clock);
+    const watch = new QuorumMonitor(clock);
     const look = (state: DaemonHealth['state']): boolean => {
-      watch.look([{ name: 'rqlited', state, detail: '' }]);
+      watch.observe([{ name: 'rqlited', state, detail: '' }]);
       return watch.isCutOff;
     };
     assert.is(look('up'), false);

@@ -1,63 +1,63 @@
 import { FakeClock } from '../../../../cluster/base/clock.js';
-import { Fitness } from '../../../../cluster/health/readiness.js';
+import { Readiness } from '../../../../cluster/health/readiness.js';
 import { assert, spec } from '../../../support/spec.js';
 
-spec('whether a node may be given an address', (it) => {
-  const look = async (
+spec('node readiness', (it) => {
+  const check = async (
     selfTest: string | undefined | Error,
-    hasTwin = false,
+    hasDuplicateNode = false,
     fault?: string,
   ): Promise<string> => {
-    const fitness = new Fitness({
+    const readiness = new Readiness({
       readSelfTest: () => (selfTest instanceof Error ? Promise.reject(selfTest) : Promise.resolve(selfTest)),
-      hasTwin: () => Promise.resolve(hasTwin),
+      hasDuplicateNode: () => Promise.resolve(hasDuplicateNode),
       findFault: () => fault,
       clock: new FakeClock(),
     });
-    const whyNow = (): string => fitness.why ?? 'it may';
+    const whyNow = (): string => readiness.why ?? 'it may';
     assert.is(whyNow(), 'it has just started');
-    await fitness.look();
+    await readiness.check();
     return whyNow();
   };
 
-  it('it may when it has heard itself', async () => {
-    assert.is(await look('{"why":null}'), 'it may');
+  it('is ready after a successful self-test', async () => {
+    assert.is(await check('{"why":null}'), 'it may');
   });
 
-  it('it may not, and says why, for as long as something speaks against it', async () => {
-    assert.match(await look(undefined), /no call to itself yet/);
+  it('is not ready while there is a fault, and gives the reason', async () => {
+    assert.match(await check(undefined), /no call to itself yet/);
     assert.is(
-      await look('{"why":"a call through its media relay is silent"}'),
+      await check('{"why":"a call through its media relay is silent"}'),
       'a call through its media relay is silent',
     );
-    assert.match(await look(new Error('away')), /live state does not answer/);
-    assert.match(await look('{"why":null}', true), /another machine answers/);
+    assert.match(await check(new Error('away')), /live state does not answer/);
+    assert.match(await check('{"why":null}', true), /another machine answers/);
     const fault = 'its rtpengine does not work';
-    assert.is(await look('{"why":null}', false, fault), fault);
+    assert.is(await check('{"why":null}', false, fault), fault);
   });
 
-  it('a twin that is gone is not held against it for ever', async () => {
+  it('becomes ready again once a duplicate node is gone', async () => {
     const clock = new FakeClock();
-    let hasTwin = true;
+    let hasDuplicateNode = true;
     const asked: number[] = [];
-    const fitness = new Fitness({
+    const readiness = new Readiness({
       readSelfTest: () => Promise.resolve('{}'),
-      hasTwin: () => {
+      hasDuplicateNode: () => {
         asked.push(clock.monotonicMs());
-        return Promise.resolve(hasTwin);
+        return Promise.resolve(hasDuplicateNode);
       },
       findFault: () => undefined,
       clock,
     });
-    await fitness.look();
-    hasTwin = false;
-    await fitness.look();
-    assert.ok(fitness.why);
+    await readiness.check();
+    hasDuplicateNode = false;
+    await readiness.check();
+    assert.ok(readiness.why);
     await clock.advance(10_000);
-    await fitness.look();
-    assert.is(fitness.why, undefined);
+    await readiness.check();
+    assert.is(readiness.why, undefined);
     await clock.advance(10_000);
-    await fitness.look();
-    assert.is(asked.length, 2, 'who is alone is not asked again');
+    await readiness.check();
+    assert.is(asked.length, 2, 'a unique address is not checked again');
   });
 });

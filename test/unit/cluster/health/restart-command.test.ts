@@ -1,17 +1,17 @@
 import { existsSync, rmSync } from 'node:fs';
-import { orderRestart } from '../../../../cluster/health/restart-command.js';
+import { requestRestart } from '../../../../cluster/health/restart-command.js';
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { assert, assertRejects, spec } from '../../../support/spec.js';
 import { makeFolder } from '../../../support/store/make-folder.js';
 
 const services = ['rtpengine', 'calls'];
 
-spec('an order to restart a service', (it) => {
-  it('is done when somebody has taken it', async (t) => {
+spec('service restart request', (it) => {
+  it('resolves once it has been picked up', async (t) => {
     const [folder, clock] = [makeFolder(t), new FakeClock()];
     const file = `${folder}/rtpengine`;
     let isDone = false;
-    const order = orderRestart('rtpengine', { folder, services, clock }).then(() => (isDone = true));
+    const order = requestRestart('rtpengine', { folder, services, clock }).then(() => (isDone = true));
     while (!existsSync(file)) await clock.advance(1);
     await clock.advance(1000);
     assert.not.ok(isDone);
@@ -21,10 +21,10 @@ spec('an order to restart a service', (it) => {
     assert.ok(isDone);
   });
 
-  it('that nobody takes is taken back', async (t) => {
+  it('is withdrawn if it is not picked up', async (t) => {
     const [folder, clock] = [makeFolder(t), new FakeClock()];
     const order = assertRejects(
-      orderRestart('calls', { folder, services, clock }),
+      requestRestart('calls', { folder, services, clock }),
       /calls was not restarted/,
     );
     const end = { isOver: false };
@@ -33,9 +33,9 @@ spec('an order to restart a service', (it) => {
     assert.not.ok(existsSync(`${folder}/calls`));
   });
 
-  it('for anything else is refused, and says what there is', async (t) => {
+  it('is rejected for an unknown service, with the list of valid ones', async (t) => {
     const parts = { folder: makeFolder(t), services, clock: new FakeClock() };
     for (const service of ['keepalived', '../calls', '', undefined, 5])
-      await assertRejects(orderRestart(service, parts), /service: give a service .*: rtpengine, calls/);
+      await assertRejects(requestRestart(service, parts), /service: give a service .*: rtpengine, calls/);
   });
 });

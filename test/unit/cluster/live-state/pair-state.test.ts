@@ -18,7 +18,7 @@ const EVENTS: Readonly<Record<string, PairEvent>> = {
   'probed in vain': { kind: 'probed', ackMs: undefined },
 };
 
-/** Rows: the state before; columns: the events in the order above; `-`: stays as it is. */
+/** Each row is a starting state and each column an event, in the order above. `-` means no change. */
 const MATRIX: Readonly<Record<string, readonly string[]>> = {
   away: ['-', 'alone', '-', '-', '-', '-', '-'],
   alone: ['away', '-', '-', '-', 'paired(0)', '-', '-'],
@@ -26,9 +26,9 @@ const MATRIX: Readonly<Record<string, readonly string[]>> = {
   'paired(1)': ['away', '-', 'paired(0)', 'alone', '-', '-', '-'],
 };
 
-spec('the state of the pair', (it) => {
+spec('pair state', (it) => {
   for (const [before, row] of Object.entries(MATRIX)) {
-    it(`leads from ${before} where it shall, whatever happens`, () => {
+    it(`makes the expected transition from ${before} for every event`, () => {
       Object.entries(EVENTS).forEach(([sentence, event], index) => {
         const after = row[index] === '-' ? before : row[index]!;
         assert.equal(nextPairState(STATES[before]!, event), STATES[after], `${before}, ${sentence}`);

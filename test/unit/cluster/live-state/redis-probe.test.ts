@@ -6,21 +6,21 @@ import { redisOwnProbe, redisPartnerProbe } from '../../../../cluster/live-state
 import { projectRoot } from '../../../support/project-files.js';
 import { assert, spec } from '../../../support/spec.js';
 
-/** A Redis that says this of its replication. */
+/** Returns a stub Redis whose INFO reply has these lines. */
 function saying(...lines: readonly string[]): RedisConnection {
   const client = { info: () => Promise.resolve(lines.join('\r\n')) } as unknown as Client;
-  const ask: RedisConnection['ask'] = (_what, command) => command(client);
+  const ask: RedisConnection['request'] = (_what, command) => command(client);
   return { ask } as unknown as RedisConnection;
 }
 
-spec("the health of a node's live state", (it) => {
-  it('says whether the partner follows', async () => {
+spec('Redis health probes', (it) => {
+  it('report whether the partner replicates the primary', async () => {
     const detail = async (followers: number): Promise<string> =>
       (await redisOwnProbe(saying(`connected_slaves:${String(followers)}`)).ask()).detail;
     assert.equal([await detail(1), await detail(0)], ['partner follows', 'nobody follows']);
   });
 
-  it("says since when the partner's has not been copied", async () => {
+  it("report since when the partner's Redis has not been replicated", async () => {
     const ask = (link: string, downSeconds: string): Promise<unknown> =>
       redisPartnerProbe(
         saying(
@@ -34,13 +34,13 @@ spec("the health of a node's live state", (it) => {
     assert.equal(await ask('up', '-1'), { state: 'up', detail: 'in sync with 10.77.0.2' });
     const detail = 'cannot reach 10.77.0.2, keeps what it had';
     assert.equal(await ask('down', '12'), { state: 'starting', detail, sinceWallMs: 48_000 });
-    assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'it has never had a link');
-    // The page knows sentences of the node service by their beginnings.
+    assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'the link has never been up');
+    // The panel recognises the node service's messages by their prefixes.
     const known = await readFile(join(projectRoot, 'web-admin/features/nodes/ui/daemon-texts.ts'), 'utf8');
     const patterns = [...known.matchAll(/\[\/(.+)\/, '/g)].map(([, source = '']) => new RegExp(source));
     assert.ok(
       patterns.some((said) => said.test(detail)),
-      'it has a text in both languages',
+      'the message is translated into both languages',
     );
   });
 });

@@ -1,5 +1,5 @@
 import { FakeClock, type Clock } from '../../../../cluster/base/clock.js';
-import { schedulePatiently } from '../../../../cluster/live-state/stall-tolerant-timer.js';
+import { scheduleReplyTimeout } from '../../../../cluster/live-state/stall-tolerant-timer.js';
 import { assert, spec } from '../../../support/spec.js';
 
 /** A clock whose timers fire late by `lateMs`, as after a pause of the process. */
@@ -13,7 +13,7 @@ function stage() {
     sleep: (delayMs, signal) => fake.sleep(delayMs, signal),
   };
   const fired: number[] = [];
-  const timer = schedulePatiently(clock, 30, () => fired.push(fake.monotonicMs()));
+  const timer = scheduleReplyTimeout(clock, 30, () => fired.push(fake.monotonicMs()));
   return {
     fake,
     fired,
@@ -24,8 +24,8 @@ function stage() {
   };
 }
 
-spec('a patient timer', (it) => {
-  it('fires when its time is over', async () => {
+spec('reply timeout', (it) => {
+  it('fires when it is due', async () => {
     const { fake, fired } = stage();
     await fake.advance(29);
     assert.equal(fired, []);
@@ -33,7 +33,7 @@ spec('a patient timer', (it) => {
     assert.equal(fired, [30]);
   });
 
-  it('that is late lets the answers be read first, and fires after that', async () => {
+  it('allows extra time for reading replies when it fires late', async () => {
     const { fake, fired, pause } = stage();
     pause(200);
     await fake.advance(30);
@@ -42,7 +42,7 @@ spec('a patient timer', (it) => {
     assert.equal(fired, [40]);
   });
 
-  it('is cancelled in its second time as well', async () => {
+  it('can be cancelled during the extra time', async () => {
     const { fake, fired, pause, timer } = stage();
     pause(200);
     await fake.advance(30);

@@ -10,7 +10,7 @@ function shown(changes: readonly RecordChange[]): string[] {
 }
 
 spec('unsent records', (it) => {
-  it('leave in the order of their last change, each once', () => {
+  it('are sent once each, in the order of their last change', () => {
     const unsent = new UnsentRecords();
     for (const one of [change('x', '1'), change('y', '1'), change('x', '2'), change('z'), change('y')]) {
       unsent.add(one);
@@ -20,7 +20,7 @@ spec('unsent records', (it) => {
     assert.is(unsent.size, 0);
   });
 
-  it('keep apart what differs in the address only', () => {
+  it('distinguish the same key at different addresses', () => {
     const unsent = new UnsentRecords();
     unsent.add(change('x', '1', 'a'));
     unsent.add(change('x', '2', 'b'));
@@ -28,7 +28,7 @@ spec('unsent records', (it) => {
     assert.equal(shown(unsent.take(Infinity)), ['x=1', 'x=2']);
   });
 
-  it('are taken up to a size, but one at least', () => {
+  it('are taken up to a size limit, but at least one', () => {
     const unsent = new UnsentRecords();
     for (const key of ['u', 'v', 'w']) unsent.add(change(key, '12345678'));
     assert.is(unsent.size, 30);
@@ -38,7 +38,7 @@ spec('unsent records', (it) => {
     assert.equal(unsent.take(11), []);
   });
 
-  it('that were taken in vain come before the others, unless changed meanwhile', () => {
+  it('return to the front after a failed write, unless they have changed meanwhile', () => {
     const unsent = new UnsentRecords();
     for (const key of ['u', 'v', 'w']) unsent.add(change(key, '1'));
     const taken = unsent.take(Infinity);

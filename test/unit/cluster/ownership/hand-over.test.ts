@@ -4,15 +4,15 @@ import type { MoveEnd, OwnershipStateName } from '../../../../cluster/ownership/
 import type { OwnershipStatus } from '../../../../cluster/ownership/ownership.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const FIT = { partnerSilentMs: 20 };
+const READY = { partnerSilentMs: 20 };
 const PARTNERS: Readonly<Record<string, Omit<HandOverView, 'state'>>> = {
-  fit: FIT,
-  unfit: { ...FIT, partnerUnfit: 'its sip-engine does not work' },
+  fit: READY,
+  unfit: { ...READY, partnerUnreadyReason: 'its sip-engine does not work' },
   silent: { partnerSilentMs: 500 },
   unknown: {},
 };
 
-/** Of a node whose SIP engine stays away: what becomes of an address in each state, with a partner that is fit, unfit, ... */
+/** The decision for an address in each state while the SIP engine stays down. The columns follow `PARTNERS`. */
 const TABLE: Readonly<Record<OwnershipStateName, string>> = {
   Settled: 'give keep keep keep',
   Taker: 'keep keep keep keep',
@@ -28,7 +28,7 @@ const TABLE: Readonly<Record<OwnershipStateName, string>> = {
 function statusOf(home: string, more: Partial<OwnershipStatus> = {}): OwnershipStatus {
   const address = `10.77.0.1${home === 'a' ? '1' : '2'}`;
   const held = { isMaster: true, isOnInterface: true, isPathLost: false };
-  return { home, address, state: 'Settled', generation: 1, holder: 'a', ...held, ...FIT, ...more };
+  return { home, address, state: 'Settled', generation: 1, holder: 'a', ...held, ...READY, ...more };
 }
 
 class Bench {
@@ -48,8 +48,8 @@ class Bench {
     log: openLog({ name: 'test', destination: { write: (line: string) => this.lines.push(line) } }),
   });
 
-  async look(away?: string, failing = away): Promise<void> {
-    this.handOver.look({ away, failing });
+  async check(away?: string, failing = away): Promise<void> {
+    this.handOver.check({ away, failing });
     await Promise.resolve();
   }
 }
@@ -65,40 +65,40 @@ spec('a node that cannot serve calls', (it) => {
       assert.ok(views.every((view) => decideHandOver(undefined, view) === 'nothing'));
     });
 
-  it('gives all its addresses to the partner, whatever their clocks say', async () => {
+  it('hands all its addresses to the partner, regardless of clock skew', async () => {
     const bench = new Bench();
-    await bench.look();
+    await bench.check();
     assert.equal(bench.moves, []);
-    await bench.look('sip-engine');
+    await bench.check('sip-engine');
     assert.equal(bench.moves, ['a at once', 'b at once']);
     assert.equal(bench.handOver.alarms, []);
     bench.statuses = [statusOf('a', { state: 'Other', holder: 'b' })];
-    await bench.look('sip-engine');
+    await bench.check('sip-engine');
     assert.is(bench.moves.length, 2, 'once');
   });
 
-  it('keeps them when the partner is ill too, and says so once', async () => {
+  it('keeps its addresses if the partner is unhealthy too, and logs that once', async () => {
     const bench = new Bench();
-    bench.statuses = [statusOf('a', { partnerUnfit: 'its calls does not work' })];
-    await bench.look('sip-engine');
+    bench.statuses = [statusOf('a', { partnerUnreadyReason: 'its calls does not work' })];
+    await bench.check('sip-engine');
     assert.equal(bench.handOver.alarms, [
       'sip-engine stays away, and the partner cannot take 10.77.0.11: its calls does not work',
     ]);
-    await bench.look(undefined, 'sip-engine');
-    await bench.look('sip-engine');
+    await bench.check(undefined, 'sip-engine');
+    await bench.check('sip-engine');
     assert.equal([bench.moves.length, bench.lines.length], [0, 1]);
-    await bench.look();
+    await bench.check();
     assert.equal(bench.handOver.alarms, []);
-    await bench.look('sip-engine');
-    assert.is(bench.lines.length, 2, 'the next failure is another');
+    await bench.check('sip-engine');
+    assert.is(bench.lines.length, 2, 'a new failure is logged again');
   });
 
-  it('asks again when the partner has not taken one', async () => {
+  it('retries when the partner has not taken an address', async () => {
     const bench = new Bench();
     bench.statuses = [statusOf('a')];
     bench.how = 'notPrepared';
-    await bench.look('rtpengine');
-    await bench.look('rtpengine');
+    await bench.check('rtpengine');
+    await bench.check('rtpengine');
     assert.is(bench.moves.length, 2);
     assert.is(bench.lines.length, 2, bench.lines.join(''));
   });

@@ -8,7 +8,7 @@ import { assert, spec } from '../../../support/spec.js';
 
 const ADDRESS = '10.77.0.11';
 const PHONE = { localPort: 5060, remoteAddress: '10.77.0.105', remotePort: 40_001 };
-/** As the kernel writes them: a listener, a phone, a browser, another address, one that is closing. */
+/** Sample kernel output: a listener, a phone, a browser, another address and a closing connection. */
 const LISTED = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 0B004D0A:13C4 00000000:0000 0A 00000000:00000000 00:00000000 00000000 64009        0 1 1 0 100 0 0 10 0
    1: 0B004D0A:13C4 69004D0A:9C41 01 00000000:00000000 02:00000000 00000000 64009        0 2 2 0 20 4 30 10 -1
@@ -18,23 +18,23 @@ const LISTED = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->wh
 `;
 
 spec('open connections of a service address', (it) => {
-  it('are read from the list of the kernel', () => {
+  it("are parsed from the kernel's list", () => {
     const browser = { localPort: 443, remoteAddress: '10.77.0.30', remotePort: 50_000 };
     assert.equal(readConnections(LISTED, ADDRESS), [PHONE, browser]);
     assert.equal(readConnections('', ADDRESS), []);
   });
 
-  it('are the same after the partner has read them, whatever else stands there', () => {
+  it('survive serialisation for the partner, ignoring unknown text', () => {
     const text = writeConnections([PHONE, { ...PHONE, remotePort: 7 }]);
     assert.equal(parseConnections(text), [PHONE, { ...PHONE, remotePort: 7 }]);
     assert.equal(parseConnections(`${text} {"v":2}`).length, 2);
     assert.equal(parseConnections(undefined), []);
   });
 
-  it('are asked about by an ACK whose checksum is right', () => {
+  it('are probed with an ACK that has a correct checksum', () => {
     const segment = writeProbe(ADDRESS, PHONE);
     assert.equal([segment.readUInt16BE(0), segment.readUInt16BE(2), segment[13]], [5060, 40_001, 0x10]);
-    // RFC 9293 3.1: with the pseudo header all words sum up to ones.
+    // RFC 9293 3.1: the words of the pseudo-header and the segment sum to all ones.
     const whole = Buffer.concat([Buffer.from([10, 77, 0, 11, 10, 77, 0, 105, 0, 6, 0, 20]), segment]);
     let sum = 0;
     for (let at = 0; at < whole.length; at += 2) sum += whole.readUInt16BE(at);

@@ -1,9 +1,9 @@
-import { hasTaken, parseOwnershipFact } from '../../../../cluster/ownership/ownership-record.js';
+import { hasTaken, parseOwnershipRecord } from '../../../../cluster/ownership/ownership-record.js';
 import { assert, spec } from '../../../support/spec.js';
 
-spec('ownership-fact', (it) => {
-  it('a fact is read back as it was written', () => {
-    const fact = {
+spec('ownership record', (it) => {
+  it('is read back as it was written', () => {
+    const record = {
       generation: 3,
       holder: 'a',
       isHeld: true,
@@ -14,24 +14,24 @@ spec('ownership-fact', (it) => {
       wallMs: 1_700_000_000_000,
       partnerAheadMs: -37_000,
     };
-    assert.equal(parseOwnershipFact(JSON.stringify(fact)), fact);
+    assert.equal(parseOwnershipRecord(JSON.stringify(record)), record);
   });
 
-  it('what a newer release adds is passed over', () => {
+  it('ignores fields added by a newer release', () => {
     const text = '{"generation":1,"holder":"a","isHeld":false,"beat":4,"yields":0,"mood":"good"}';
-    const fact = { generation: 1, holder: 'a', isHeld: false, beat: 4, yields: 0 };
-    assert.equal(parseOwnershipFact(text), fact);
+    const record = { generation: 1, holder: 'a', isHeld: false, beat: 4, yields: 0 };
+    assert.equal(parseOwnershipRecord(text), record);
   });
 
-  it('an older release tells no beat: it never counts as going on', () => {
-    const fact = parseOwnershipFact('{"generation":1,"holder":"a","isHeld":false}');
-    assert.equal([fact?.beat, fact?.yields], [0, 0]);
+  it('defaults the heartbeat to 0 for an older release, so that it never advances', () => {
+    const record = parseOwnershipRecord('{"generation":1,"holder":"a","isHeld":false}');
+    assert.equal([record?.beat, record?.yields], [0, 0]);
   });
 
-  it('the partner has taken an address when it holds it in a generation that is not known here', () => {
-    const own = parseOwnershipFact('{"generation":4,"holder":"a","isHeld":true}');
+  it('shows a takeover when the partner holds the address in an unknown generation', () => {
+    const own = parseOwnershipRecord('{"generation":4,"holder":"a","isHeld":true}');
     const partner = (generation: number, isHeld: boolean) =>
-      parseOwnershipFact(JSON.stringify({ generation, holder: 'b', isHeld }));
+      parseOwnershipRecord(JSON.stringify({ generation, holder: 'b', isHeld }));
     assert.is(hasTaken(partner(5, true), own), true);
     assert.is(hasTaken(partner(5, false), own), false);
     assert.is(hasTaken(partner(4, true), own), false);
@@ -39,7 +39,7 @@ spec('ownership-fact', (it) => {
     assert.is(hasTaken(undefined, own), false);
   });
 
-  it('what is no fact counts as nothing known', () => {
+  it('parses invalid input as undefined', () => {
     const bad = [
       undefined,
       '',
@@ -53,6 +53,6 @@ spec('ownership-fact', (it) => {
       '{"generation":1,"holder":1,"isHeld":true}',
       '{"generation":1,"holder":"a"}',
     ];
-    for (const text of bad) assert.is(parseOwnershipFact(text), undefined, text);
+    for (const text of bad) assert.is(parseOwnershipRecord(text), undefined, text);
   });
 });

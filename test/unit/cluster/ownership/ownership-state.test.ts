@@ -3,11 +3,11 @@ import {
   decideClaim,
   decideRepair,
   decideWeight,
-  DOUBT_MS_MAX,
+  DOUBT_TIMEOUT_MS,
   firstOwnershipState,
-  LEAVE_MS_MAX,
+  LEAVE_TIMEOUT_MS,
   nextOwnershipState,
-  OFFER_MS_MAX,
+  OFFER_TIMEOUT_MS,
   type OwnershipState,
   type OwnershipStateName,
   type OwnershipStep,
@@ -28,7 +28,7 @@ const NAMES: readonly OwnershipStateName[] = [
   'Superseded',
 ];
 
-/** What the partner may say to a node that knows generation 5; the move of the state is "m1". */
+/** Partner claims, as seen by a node that knows generation 5 and whose move is "m1". */
 const PARTNERS: Readonly<Record<string, OwnershipClaim | undefined>> = {
   silent: undefined,
   behind: { generation: 4, holder: 'b', isHeld: false, yields: 0 },
@@ -41,9 +41,12 @@ const PARTNERS: Readonly<Record<string, OwnershipClaim | undefined>> = {
 };
 
 const EARLY_MS = 10;
-const LATE_MS = OFFER_MS_MAX + LEAVE_MS_MAX;
+const LATE_MS = OFFER_TIMEOUT_MS + LEAVE_TIMEOUT_MS;
 
-/** Rows: what a partner that lives says, in the order of PARTNERS; for each: not master early, late, master early, late. */
+/**
+ * One row per claim of a live partner, in the order of `PARTNERS`. The columns are: not master early, not master late,
+ * master early, master late.
+ */
 const MATRIX: Readonly<Record<OwnershipStateName, readonly string[]>> = {
   Other: [
     'Other Other Taker Taker',
@@ -137,7 +140,10 @@ const MATRIX: Readonly<Record<OwnershipStateName, readonly string[]>> = {
   ],
 };
 
-/** What differs when the partner has been silent for a second: what it said last is no reason to hold back. */
+/**
+ * The rows that differ once the partner has been silent for a second, when its last claim no longer holds this node
+ * back.
+ */
 const SILENT_ROWS: Readonly<Partial<Record<OwnershipStateName, Readonly<Record<string, string>>>>> = {
   Other: {
     tie: 'Other Other Taker Taker',
@@ -161,8 +167,8 @@ const SILENT_ROWS: Readonly<Partial<Record<OwnershipStateName, Readonly<Record<s
   },
 };
 
-/** A partner that lives and, where it matters, is not heard. */
-function look(seen: Partial<OwnershipView>): OwnershipView {
+/** Builds a view with a live partner whose advertisements do not arrive. */
+function viewOf(seen: Partial<OwnershipView>): OwnershipView {
   return {
     isMaster: false,
     canTake: true,
@@ -171,7 +177,7 @@ function look(seen: Partial<OwnershipView>): OwnershipView {
     hearsPartner: false,
     isOnInterface: false,
     isCutOff: false,
-    hasStoodStill: false,
+    wasStalled: false,
     ...seen,
   };
 }
@@ -199,11 +205,11 @@ spec('ownership-state', (it) => {
   const rowOf = (name: OwnershipStateName, seen: Partial<OwnershipView>): string =>
     [false, true]
       .flatMap((isMaster) =>
-        [EARLY_MS, LATE_MS].map((nowMs) => step(name, look({ ...seen, isMaster }), nowMs).state.name),
+        [EARLY_MS, LATE_MS].map((nowMs) => step(name, viewOf({ ...seen, isMaster }), nowMs).state.name),
       )
       .join(' ');
 
-  it('the full matrix of states and views is as written', () => {
+  it('matches the full matrix of states and views', () => {
     for (const name of NAMES) {
       const rows = Object.values(PARTNERS).map((partner) => rowOf(name, { partner }));
       assert.equal(rows, MATRIX[name], name);
@@ -215,49 +221,49 @@ spec('ownership-state', (it) => {
     }
   });
 
-  it('lost adverts: nothing is taken from a partner that lives, and it is told to call phones back', () => {
+  it('yields to a live partner when advertisements are lost, and makes it announce again', () => {
     const partner = PARTNERS['claims'];
-    const master = look({ isMaster: true, partner });
+    const master = viewOf({ isMaster: true, partner });
     const doubting = step('Other', master);
     assert.equal([doubting.state.name, decideWeight(doubting.state, undefined)], ['Doubting', 0]);
-    const yielding = nextOwnershipState(doubting.state, master, IDENTITY, EARLY_MS + DOUBT_MS_MAX).state;
+    const yielding = nextOwnershipState(doubting.state, master, IDENTITY, EARLY_MS + DOUBT_TIMEOUT_MS).state;
     assert.equal([yielding.name, decideWeight(yielding, undefined), yielding.yields], ['Yielding', -254, 1]);
     assert.equal([yielding.generation, yielding.holder], [6, 'b'], 'no generation is raised');
-    const heard = nextOwnershipState(yielding, look({ partner, hearsPartner: true }), IDENTITY, 500);
+    const heard = nextOwnershipState(yielding, viewOf({ partner, hearsPartner: true }), IDENTITY, 500);
     assert.is(heard.state.name, 'Other');
 
     const owner = { ...inState('Settled'), generation: 6, holder: 'b' };
-    const claim = decideClaim(yielding, look({ partner }));
+    const claim = decideClaim(yielding, viewOf({ partner }));
     const asOwner = { own: 'b', partner: 'a' };
-    const called = nextOwnershipState(owner, look({ isMaster: true, partner: claim }), asOwner, 0);
+    const called = nextOwnershipState(owner, viewOf({ isMaster: true, partner: claim }), asOwner, 0);
     assert.equal(called.effects, [{ type: 'announceAddress' }]);
-    const again = nextOwnershipState(called.state, look({ isMaster: true, partner: claim }), asOwner, 0);
+    const again = nextOwnershipState(called.state, viewOf({ isMaster: true, partner: claim }), asOwner, 0);
     assert.equal(again.effects, []);
   });
 
-  it('a partner whose keepalived lets go while it is doubted is followed at once', () => {
+  it('takes over at once when the partner releases the address during Doubting', () => {
     const partner: OwnershipClaim = { generation: 5, holder: 'b', isHeld: false, yields: 0 };
-    const taker = step('Doubting', look({ isMaster: true, partner })).state;
+    const taker = step('Doubting', viewOf({ isMaster: true, partner })).state;
     assert.equal([taker.name, taker.generation, taker.holder], ['Taker', 6, 'a']);
   });
 
-  it('a node service without its memory counts on from what the partner remembers of it', () => {
+  it("continues from the partner's generation after losing its own state", () => {
     const partner: OwnershipClaim = { generation: 9, holder: 'a', isHeld: false, yields: 0 };
-    const taker = step('Taker', look({ isMaster: true, partner }));
+    const taker = step('Taker', viewOf({ isMaster: true, partner }));
     assert.equal([taker.state.name, taker.state.generation], ['Taker', 10]);
   });
 
-  it('the interface is repaired when it is not what the state says, never while keepalived is about to change it', () => {
+  it('repairs the interface to match the state, except while keepalived is about to change it', () => {
     const repairs = NAMES.map((name) =>
       [false, true]
         .flatMap((isMaster) =>
           [false, true].map(
-            (isOnInterface) => decideRepair(inState(name), look({ isMaster, isOnInterface })) ?? '-',
+            (isOnInterface) => decideRepair(inState(name), viewOf({ isMaster, isOnInterface })) ?? '-',
           ),
         )
         .join(' '),
     );
-    // Not master without and with the address, master without and with it.
+    // Columns: not master without and with the address, then master without and with it.
     assert.equal(Object.fromEntries(NAMES.map((name, index) => [name, repairs[index]])), {
       Other: '- drop - -',
       Preparing: 'take - take -',
@@ -271,17 +277,17 @@ spec('ownership-state', (it) => {
     });
   });
 
-  it('asking again with the same view changes nothing more', () => {
+  it('is stable when the same view is applied again', () => {
     for (const name of NAMES) {
       for (const [said, partner] of Object.entries(PARTNERS)) {
         for (const isMaster of [false, true]) {
-          const view = look({ isMaster, partner });
+          const view = viewOf({ isMaster, partner });
           const settled = [1, 2, 3].reduce(
             (state) => nextOwnershipState(state, view, IDENTITY, EARLY_MS).state,
             inState(name),
           );
           const again = nextOwnershipState(settled, view, IDENTITY, EARLY_MS);
-          // Settled hears an order only through `order`; everything else has come to rest.
+          // Settled starts a move only through `order`; all other transitions have finished.
           assert.equal(
             again,
             { state: settled, effects: [] },
@@ -292,25 +298,25 @@ spec('ownership-state', (it) => {
     }
   });
 
-  it('a taker raises the generation above everything that either side knows', () => {
+  it('raises the generation above any that either node knows when taking over', () => {
     const above = step(
       'Other',
-      look({ isMaster: true, partner: { generation: 9, holder: 'b', isHeld: false, yields: 0 } }),
+      viewOf({ isMaster: true, partner: { generation: 9, holder: 'b', isHeld: false, yields: 0 } }),
     );
     assert.equal([above.state.generation, above.state.holder], [10, 'a']);
-    const alone = step('Other', look({ isMaster: true, partner: PARTNERS['behind'] }));
+    const alone = step('Other', viewOf({ isMaster: true, partner: PARTNERS['behind'] }));
     assert.is(alone.state.generation, 6);
   });
 
-  it('a node that has heard nothing of its partner counts no generation for what it has taken itself', () => {
-    const again = step('Other', look({ isMaster: true }));
+  it('keeps its generation when retaking its own address without any claim from the partner', () => {
+    const again = step('Other', viewOf({ isMaster: true }));
     assert.equal([again.state.name, again.state.generation], ['Taker', 5]);
     const begins = firstOwnershipState(IDENTITY, undefined, false);
-    const first = nextOwnershipState(begins, look({ isMaster: true }), IDENTITY, EARLY_MS);
+    const first = nextOwnershipState(begins, viewOf({ isMaster: true }), IDENTITY, EARLY_MS);
     assert.equal([first.state.name, first.state.generation], ['Taker', 1]);
   });
 
-  it('a taker is above a settled owner only when it knows that its generation is the higher one', () => {
+  it('ranks a taker above a settled owner only if its generation is known to be higher', () => {
     const weights = Object.entries(PARTNERS).map(([said, partner]) => [
       said,
       decideWeight(inState('Taker'), partner) > decideWeight(inState('Settled'), partner),
@@ -328,9 +334,9 @@ spec('ownership-state', (it) => {
     assert.ok(decideWeight(inState('Taker'), undefined) > decideWeight(inState('Other'), undefined));
   });
 
-  it('a node believes a partner that knows at least as much, never one that knows less', () => {
+  it("adopts the partner's claim only if its generation is at least as high", () => {
     const known = (partner: OwnershipClaim | undefined): unknown => {
-      const { generation, holder } = step('Other', look({ partner })).state;
+      const { generation, holder } = step('Other', viewOf({ partner })).state;
       return [generation, holder];
     };
     assert.equal(known(PARTNERS['behind']), [5, 'a']);
@@ -338,90 +344,90 @@ spec('ownership-state', (it) => {
     assert.equal(known(PARTNERS['claims']), [6, 'b']);
   });
 
-  it('a taker keeps the highest priority until the partner has let go and said so', () => {
+  it('keeps a taker at the highest priority until the partner confirms the release', () => {
     assert.is(decideWeight(inState('Taker'), PARTNERS['behind']), 150);
-    const stillHolding = step('Taker', look({ isMaster: true, partner: PARTNERS['stillHolds'] }));
+    const stillHolding = step('Taker', viewOf({ isMaster: true, partner: PARTNERS['stillHolds'] }));
     assert.is(decideWeight(stillHolding.state, PARTNERS['stillHolds']), 150);
-    const confirmed = step('Taker', look({ isMaster: true, partner: PARTNERS['confirms'] }));
+    const confirmed = step('Taker', viewOf({ isMaster: true, partner: PARTNERS['confirms'] }));
     assert.is(decideWeight(confirmed.state, PARTNERS['confirms']), 100);
-    assert.equal(confirmed.effects, [{ type: 'announceAddress' }], 'the last announcement is ours');
+    assert.equal(confirmed.effects, [{ type: 'announceAddress' }], 'this node announces last');
   });
 
-  it('a superseded node takes the address off its interface and leaves', () => {
-    const superseded = step('Settled', look({ isMaster: true, partner: PARTNERS['claims'] }));
+  it('removes the address from the interface and steps down when superseded', () => {
+    const superseded = step('Settled', viewOf({ isMaster: true, partner: PARTNERS['claims'] }));
     assert.equal(superseded.effects, [{ type: 'dropAddress' }]);
     assert.is(decideWeight(superseded.state, undefined), -254);
   });
 
-  it('a planned move goes over offer, preparation and leaving, and both sides end with one generation', () => {
+  it('runs a planned move through offer, preparation and leaving, ending in one generation on both nodes', () => {
     const offering = step(
       'Settled',
-      look({ isMaster: true, partner: PARTNERS['confirms'], order: 'm1' }),
+      viewOf({ isMaster: true, partner: PARTNERS['confirms'], order: 'm1' }),
     ).state;
-    const offer = decideClaim(offering, look({ isMaster: true, partner: PARTNERS['confirms'] }));
+    const offer = decideClaim(offering, viewOf({ isMaster: true, partner: PARTNERS['confirms'] }));
     assert.is(offer.offer, 'm1');
 
     const other: OwnershipState = { ...inState('Other') };
     const partnerIs = { own: 'b', partner: 'a' };
     const preparing = nextOwnershipState(
       other,
-      look({ isMaster: false, isOnInterface: true, partner: offer }),
+      viewOf({ isMaster: false, isOnInterface: true, partner: offer }),
       partnerIs,
       20,
     );
     assert.equal(preparing.effects, [{ type: 'takeAddress' }]);
     const prepared = decideClaim(
       preparing.state,
-      look({ isMaster: false, isOnInterface: true, partner: offer }),
+      viewOf({ isMaster: false, isOnInterface: true, partner: offer }),
     );
 
-    const leaving = nextOwnershipState(offering, look({ isMaster: true, partner: prepared }), IDENTITY, 30);
+    const leaving = nextOwnershipState(offering, viewOf({ isMaster: true, partner: prepared }), IDENTITY, 30);
     assert.is(decideWeight(leaving.state, undefined), -254);
 
     const taker = nextOwnershipState(
       preparing.state,
-      look({ isMaster: true, partner: offer }),
+      viewOf({ isMaster: true, partner: offer }),
       partnerIs,
       40,
     ).state;
-    const claim = decideClaim(taker, look({ isMaster: true, partner: offer }));
-    const left = nextOwnershipState(leaving.state, look({ isMaster: false, partner: claim }), IDENTITY, 50);
+    const claim = decideClaim(taker, viewOf({ isMaster: true, partner: offer }));
+    const left = nextOwnershipState(leaving.state, viewOf({ isMaster: false, partner: claim }), IDENTITY, 50);
     assert.equal(left.effects, [{ type: 'endMove', moveId: 'm1', how: 'moved' }]);
     assert.equal([left.state.generation, left.state.holder], [6, 'b']);
 
-    const confirmation = decideClaim(left.state, look({ isMaster: false, partner: claim }));
+    const confirmation = decideClaim(left.state, viewOf({ isMaster: false, partner: claim }));
     const settled = nextOwnershipState(
       taker,
-      look({ isMaster: true, partner: confirmation }),
+      viewOf({ isMaster: true, partner: confirmation }),
       partnerIs,
       60,
     ).state;
     assert.equal([settled.name, settled.generation], ['Settled', 6]);
   });
 
-  it('a move whose partner does not prepare, or does not take, ends with its reason and without a loss', () => {
-    const view = look({ isMaster: true, partner: PARTNERS['confirms'] });
-    const notPrepared = step('Offering', view, OFFER_MS_MAX);
+  it('aborts a move with its reason if the partner does not prepare or take the address', () => {
+    const view = viewOf({ isMaster: true, partner: PARTNERS['confirms'] });
+    const notPrepared = step('Offering', view, OFFER_TIMEOUT_MS);
     const announced = { type: 'announceAddress' };
     assert.equal(notPrepared.effects, [announced, { type: 'endMove', moveId: 'm1', how: 'notPrepared' }]);
-    const notTaken = step('Leaving', { ...view, isMaster: false }, LEAVE_MS_MAX);
+    const notTaken = step('Leaving', { ...view, isMaster: false }, LEAVE_TIMEOUT_MS);
     assert.equal(notTaken.effects, [{ type: 'endMove', moveId: 'm1', how: 'notTaken' }]);
     assert.is(decideWeight(notTaken.state, undefined), 0);
   });
 
-  it('a partner that took it while nobody reached it gets nothing from who has gone on, unless that has stood still', () => {
+  it('keeps the address against a partner that took it while cut off, unless this node was stalled', () => {
     const partner: OwnershipClaim = { generation: 6, holder: 'b', isHeld: false, yields: 0, isCutOff: true };
-    const kept = step('Settled', look({ isMaster: true, partner })).state;
+    const kept = step('Settled', viewOf({ isMaster: true, partner })).state;
     assert.equal([kept.name, kept.generation, kept.holder, kept.ownedFrom], ['Settled', 7, 'a', 5]);
-    assert.is(decideClaim(kept, look({ isMaster: true })).ownedFrom, 5);
-    const still = look({ isMaster: true, partner, hasStoodStill: true });
+    assert.is(decideClaim(kept, viewOf({ isMaster: true })).ownedFrom, 5);
+    const still = viewOf({ isMaster: true, partner, wasStalled: true });
     assert.is(step('Settled', still).state.name, 'Superseded');
-    // Switched on a moment ago, it has gone on with nothing.
-    assert.is(step('Taker', look({ isMaster: true, partner })).state.name, 'Superseded');
+    // A node that has just booted has not been serving.
+    assert.is(step('Taker', viewOf({ isMaster: true, partner })).state.name, 'Superseded');
   });
 
-  it('a taker that reaches no majority says so until it does, and stands below an owner', () => {
-    const cutOff = look({ isMaster: true, partner: PARTNERS['behind'], isCutOff: true });
+  it('marks a taker without a quorum as cut off and ranks it below an owner until the quorum returns', () => {
+    const cutOff = viewOf({ isMaster: true, partner: PARTNERS['behind'], isCutOff: true });
     const taker = step('Taker', cutOff).state;
     assert.equal([decideWeight(taker, PARTNERS['behind']), decideClaim(taker, cutOff).isCutOff], [75, true]);
     const back = nextOwnershipState(taker, { ...cutOff, isCutOff: false }, IDENTITY, LATE_MS).state;
@@ -431,33 +437,33 @@ spec('ownership-state', (it) => {
     );
   });
 
-  it('whoever gets an address by a planned move says so as long as it owns it, and nobody else does', () => {
-    const isPlanned = (state: OwnershipState): boolean => decideClaim(state, look({})).isPlanned === true;
+  it('marks an address as planned only while it is held after a planned move', () => {
+    const isPlanned = (state: OwnershipState): boolean => decideClaim(state, viewOf({})).isPlanned === true;
     const settle = ({ state }: OwnershipStep): OwnershipState => {
       const { generation } = state;
       const partner = { generation, holder: 'a', isHeld: false, yields: 0 };
-      return nextOwnershipState(state, look({ isMaster: true, partner }), IDENTITY, LATE_MS).state;
+      return nextOwnershipState(state, viewOf({ isMaster: true, partner }), IDENTITY, LATE_MS).state;
     };
-    const moved = step('Preparing', look({ isMaster: true, partner: PARTNERS['offers'] }));
+    const moved = step('Preparing', viewOf({ isMaster: true, partner: PARTNERS['offers'] }));
     assert.equal([moved.state.name, isPlanned(moved.state)], ['Taker', true]);
     assert.equal([settle(moved).name, isPlanned(settle(moved))], ['Settled', true]);
-    const lost = nextOwnershipState(settle(moved), look({ isMaster: false }), IDENTITY, LATE_MS).state;
+    const lost = nextOwnershipState(settle(moved), viewOf({ isMaster: false }), IDENTITY, LATE_MS).state;
     assert.equal([lost.name, isPlanned(lost)], ['Other', false]);
-    const taken = step('Other', look({ isMaster: true }));
+    const taken = step('Other', viewOf({ isMaster: true }));
     assert.equal([taken.state.name, isPlanned(taken.state)], ['Taker', false]);
   });
 
-  it('a partner that is offered an address while it is withdrawn takes it off again', () => {
-    const step2 = step('Preparing', look({ isMaster: false, partner: PARTNERS['tie'] }));
+  it('removes a prepared address when the offer is withdrawn', () => {
+    const step2 = step('Preparing', viewOf({ isMaster: false, partner: PARTNERS['tie'] }));
     assert.equal(step2.effects, [{ type: 'dropAddress' }]);
   });
 
-  it('a node whose keepalived is not ready does not prepare, so its partner does not leave', () => {
-    const notReady = step('Other', look({ isMaster: false, canTake: false, partner: PARTNERS['offers'] }));
+  it('does not prepare while keepalived is not ready, so that the partner does not leave', () => {
+    const notReady = step('Other', viewOf({ isMaster: false, canTake: false, partner: PARTNERS['offers'] }));
     assert.equal([notReady.state.name, notReady.effects], ['Other', []]);
   });
 
-  it('a node service that is restarted on the owner raises no generation', () => {
+  it('keeps the generation when the node service restarts on the owner', () => {
     const known = { generation: 7, holder: 'a', isHeld: true, yields: 0 };
     const first = firstOwnershipState(IDENTITY, known, true);
     assert.equal([first.name, first.generation], ['Taker', 7]);

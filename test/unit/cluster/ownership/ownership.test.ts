@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { FakeClock, type Clock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import {
-  parseOwnershipFact,
-  writeOwnershipFact,
-  type OwnershipFact,
+  parseOwnershipRecord,
+  writeOwnershipRecord,
+  type OwnershipRecord,
 } from '../../../../cluster/ownership/ownership-record.js';
 import { Ownership } from '../../../../cluster/ownership/ownership.js';
 import type { ServiceAddressPort } from '../../../../cluster/ownership/service-address-port.js';
-import { FakeOwnershipFacts } from '../../../support/fakes/fake-ownership-facts.js';
+import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-facts.js';
 import { ProcessClock } from '../../../support/sim/process-clock.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
 
 class FakeAddresses implements ServiceAddressPort {
   readonly held = new Set<string>();
-  /** Whether the address was still here. */
+  /** For each reset, whether the address was still on the interface. */
   readonly resets: boolean[] = [];
   failing = 0;
   announced = 0;
@@ -46,22 +46,22 @@ class FakeAddresses implements ServiceAddressPort {
 }
 
 const ADDRESS = '10.77.0.11';
-/** A little more than the time for which the interface may be wrong. */
+/** Slightly longer than the delay before the interface is repaired. */
 const REPAIRED_MS = 300;
 
 class Side {
   readonly addresses = new FakeAddresses();
-  readonly facts: FakeOwnershipFacts;
+  readonly facts: FakeOwnershipRecords;
   readonly lines: string[] = [];
   isMaster = false;
   isHeard = false;
   unfit: string | undefined;
-  isIsland = false;
+  isIsolated = false;
   isCutOff = false;
   ownership!: Ownership;
   readonly weightFile: string;
 
-  constructor(folder: string, id: string, facts: FakeOwnershipFacts) {
+  constructor(folder: string, id: string, facts: FakeOwnershipRecords) {
     this.facts = facts;
     this.weightFile = join(folder, `${id}.weight`);
   }
@@ -84,8 +84,8 @@ class Side {
       heartbeat: { isHeard: () => Promise.resolve(this.isHeard) },
       isMaster: () => this.isMaster,
       canTake: () => true,
-      whyUnfit: () => this.unfit,
-      isIsland: () => this.isIsland,
+      whyUnready: () => this.unfit,
+      isIsolated: () => this.isIsolated,
       isCutOff: () => this.isCutOff,
       clock,
       log,
@@ -94,7 +94,7 @@ class Side {
 
   setMaster(isMaster: boolean): void {
     this.isMaster = isMaster;
-    this.ownership.look();
+    this.ownership.poll();
   }
 }
 
@@ -108,7 +108,7 @@ interface Pair {
 async function settledPair(t: TestContext): Promise<Pair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true }));
-  const [factsA, factsB] = FakeOwnershipFacts.pair();
+  const [factsA, factsB] = FakeOwnershipRecords.pair();
   const pair = { a: new Side(folder, 'a', factsA), b: new Side(folder, 'b', factsB), clock: new FakeClock() };
   await pair.a.start('a', 'b', pair.clock);
   await pair.b.start('b', 'a', pair.clock);
@@ -123,24 +123,29 @@ async function settledPair(t: TestContext): Promise<Pair> {
 
 let beat = 1_000_000;
 
-/** What a node says whose clock is wrong: the first time it might be of the past. */
-async function tellTwice(side: Side, said: OwnershipFact, aheadMs: number, clock: FakeClock): Promise<void> {
+/** Publishes a record with a skewed clock twice, because the first may be treated as stale. */
+async function publishTwice(
+  side: Side,
+  said: OwnershipRecord,
+  aheadMs: number,
+  clock: FakeClock,
+): Promise<void> {
   for (let times = 0; times < 2; times += 1) {
     beat += 1;
-    const fact = { ...said, beat, wallMs: clock.wallMs() + aheadMs };
-    await side.facts.publish(new Map([['a', writeOwnershipFact(fact)]]));
+    const record = { ...said, beat, wallMs: clock.wallMs() + aheadMs };
+    await side.facts.publish(new Map([['a', writeOwnershipRecord(record)]]));
     await clock.advance(40);
   }
 }
 
 spec('ownership', (it) => {
-  it('a taker settles once its partner has confirmed', async (t) => {
+  it('settles a taker once its partner has confirmed', async (t) => {
     const { a, b } = await settledPair(t);
     assert.equal([a.state(), a.weight()], ['Settled', 100]);
     assert.equal([b.state(), b.weight()], ['Other', 0]);
   });
 
-  it('keepalived is told before anything else is waited for, and without a live state', async (t) => {
+  it("writes keepalived's weight immediately, even without Redis", async (t) => {
     const { b, clock } = await settledPair(t);
     b.facts.setAway(true);
     await clock.advance(100);
@@ -150,18 +155,18 @@ spec('ownership', (it) => {
     assert.is(b.lines.filter((line) => line.includes('cannot be read')).length, 1, 'told once');
   });
 
-  it('a live state that takes questions and answers none delays neither decision nor interface', async (t) => {
+  it('delays neither decisions nor interface changes when Redis hangs', async (t) => {
     const { b, clock } = await settledPair(t);
     b.facts.hang();
     await clock.advance(100);
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
     await clock.advance(REPAIRED_MS);
-    assert.ok(b.addresses.has(ADDRESS), 'keepalived had not put it on the interface');
-    assert.ok(b.ownership.sinceLookMs < 50);
+    assert.ok(b.addresses.has(ADDRESS), 'the address that keepalived failed to add is repaired');
+    assert.ok(b.ownership.sincePollMs < 50);
   });
 
-  it('what could not be told is told when the live state is back', async (t) => {
+  it('publishes pending records when Redis returns', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.facts.setAway(true);
     await clock.advance(100);
@@ -173,7 +178,7 @@ spec('ownership', (it) => {
     assert.is(a.weight(), -254);
   });
 
-  it('a planned move puts the address on the partner before the owner lets go', async (t) => {
+  it('puts the address on the partner before the owner releases it in a planned move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     a.addresses.held.add(ADDRESS);
     const moved = a.ownership.move('a', 'm1');
@@ -182,7 +187,7 @@ spec('ownership', (it) => {
     assert.is(a.state(), 'Offering', 'the owner stays until it has read that the partner is prepared');
     await clock.advance(150);
     assert.equal([a.state(), a.weight()], ['Leaving', -254]);
-    assert.equal(a.addresses.resets, [true], 'phones hear it while we can still speak for the address');
+    assert.equal(a.addresses.resets, [true], 'connections are reset while the address is still on this node');
     a.setMaster(false);
     b.setMaster(true);
     await clock.advance(500);
@@ -191,7 +196,7 @@ spec('ownership', (it) => {
     assert.ok(b.addresses.has(ADDRESS));
   });
 
-  it('a move to a partner that does not answer is taken back', async (t) => {
+  it('aborts a move to a partner that does not respond', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.ownership.stop();
     const { announced } = a.addresses;
@@ -199,10 +204,14 @@ spec('ownership', (it) => {
     await clock.advance(4500);
     assert.is(await moved, 'notPrepared');
     assert.equal([a.state(), a.weight()], ['Settled', 100]);
-    assert.is(a.addresses.announced, announced + 1, 'phones may have heard the partner meanwhile');
+    assert.is(
+      a.addresses.announced,
+      announced + 1,
+      "phones may have seen the partner's announcement meanwhile",
+    );
   });
 
-  it('a partner that prepared and did not become master takes the address off again', async (t) => {
+  it('removes the address from a partner that prepared but did not become master', async (t) => {
     const { a, b, clock } = await settledPair(t);
     const moved = a.ownership.move('a', 'm1');
     await clock.advance(400);
@@ -213,7 +222,7 @@ spec('ownership', (it) => {
     assert.is(b.state(), 'Other');
   });
 
-  it('a move is refused, with the reason, where there is nothing to move', async (t) => {
+  it('rejects a move with a reason when there is nothing to move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     await assertRejects(b.ownership.move('a', 'm1'), /does not own it/);
     await assertRejects(a.ownership.move('z', 'm1'), /there are a/);
@@ -226,31 +235,33 @@ spec('ownership', (it) => {
     await assertRejects(b.ownership.move('a', 'm3'), /has not confirmed/);
   });
 
-  it('a move to a partner that is not fit, or whose clock is wrong, is refused with the reason', async (t) => {
+  it('rejects a move with a reason if the partner is not ready or its clock is wrong', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.unfit = 'another machine answers for its address';
     await clock.advance(100);
     await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine answers/);
     b.ownership.stop();
-    const told = parseOwnershipFact((await b.facts.readOwn()).get('a'));
-    assert.ok(told);
-    const fit: OwnershipFact = JSON.parse(JSON.stringify({ ...told, unfit: undefined })) as OwnershipFact;
-    const tell = async (aheadMs: number): Promise<void> => {
-      await tellTwice(b, fit, aheadMs, clock);
+    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    assert.ok(published);
+    const fit: OwnershipRecord = JSON.parse(
+      JSON.stringify({ ...published, unfit: undefined }),
+    ) as OwnershipRecord;
+    const publish = async (aheadMs: number): Promise<void> => {
+      await publishTwice(b, fit, aheadMs, clock);
     };
-    const toldAhead = async (): Promise<number | undefined> =>
-      parseOwnershipFact((await a.facts.readOwn()).get('a'))?.partnerAheadMs;
-    await tell(-37_000);
+    const publishedAhead = async (): Promise<number | undefined> =>
+      parseOwnershipRecord((await a.facts.readOwn()).get('a'))?.partnerAheadMs;
+    await publish(-37_000);
     await assertRejects(a.ownership.move('a', 'm2'), /clock is 37 s behind/);
-    const aheadMs = (await toldAhead()) ?? 0;
-    assert.ok(Math.abs(aheadMs + 37_000) < 100, `call control hears ${String(aheadMs)}`);
-    await tell(0);
-    assert.is(await toldAhead(), undefined);
+    const aheadMs = (await publishedAhead()) ?? 0;
+    assert.ok(Math.abs(aheadMs + 37_000) < 100, `call control sees a skew of ${String(aheadMs)}`);
+    await publish(0);
+    assert.is(await publishedAhead(), undefined);
     void a.ownership.move('a', 'm3');
     assert.is(a.state(), 'Offering');
   });
 
-  it('a move is refused when the partner has not been heard for half a second: it might take it, and never be heard', async (t) => {
+  it('rejects a move when the partner has been silent for half a second', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.facts.setAway(true);
     await clock.advance(600);
@@ -258,18 +269,18 @@ spec('ownership', (it) => {
     assert.is(a.state(), 'Settled');
   });
 
-  it('a move that is urgent minds no clock', async (t) => {
+  it('ignores clock skew for an urgent move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.ownership.stop();
-    const told = parseOwnershipFact((await b.facts.readOwn()).get('a'));
-    assert.ok(told);
-    await tellTwice(b, told, 3_600_000, clock);
+    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    assert.ok(published);
+    await publishTwice(b, published, 3_600_000, clock);
     await assertRejects(a.ownership.move('a', 'm1'), /clock is 3600 s ahead/);
     void a.ownership.move('a', 'm2', true);
     assert.is(a.state(), 'Offering');
   });
 
-  it('who stood still gives way to a partner that took over for it, not to one that had been cut off before', async (t) => {
+  it('yields after a stall to a partner that took over, but not to one that was already cut off', async (t) => {
     for (const wasCutOff of [false, true]) {
       const { a, b, clock } = await settledPair(t);
       let thawsMs = 0;
@@ -289,19 +300,19 @@ spec('ownership', (it) => {
     }
   });
 
-  it('what the partner had said while the link was cut is not what it says when the link is back', async (t) => {
+  it('ignores stale partner records that are replayed when the link recovers', async (t) => {
     const { a, b, clock } = await settledPair(t);
     const cutWallMs = clock.wallMs();
-    const told = parseOwnershipFact((await b.facts.readOwn()).get('a'));
-    assert.ok(told);
+    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    assert.ok(published);
     b.ownership.stop();
     await clock.advance(9000);
-    /** In some milliseconds its copy goes through the nine seconds. */
+    /** The replica replays the nine seconds within a fraction of a second. */
     for (let afterMs = 1000; afterMs <= 9000; afterMs += 1000) {
-      const claim = { ...told, generation: 2, holder: 'b', isHeld: afterMs < 9000 };
+      const claim = { ...published, generation: 2, holder: 'b', isHeld: afterMs < 9000 };
       const cutOff = afterMs > 3000 ? { isCutOff: true as const } : {};
-      const fact = { ...claim, ...cutOff, beat: told.beat + afterMs, wallMs: cutWallMs + afterMs };
-      await b.facts.publish(new Map([['a', writeOwnershipFact(fact)]]));
+      const record = { ...claim, ...cutOff, beat: published.beat + afterMs, wallMs: cutWallMs + afterMs };
+      await b.facts.publish(new Map([['a', writeOwnershipRecord(record)]]));
       await clock.advance(20);
     }
     assert.equal([a.state(), a.ownership.status()[0]?.generation], ['Settled', 1]);
@@ -309,14 +320,14 @@ spec('ownership', (it) => {
     assert.equal([a.state(), a.ownership.status()[0]?.generation], ['Settled', 3]);
   });
 
-  it('a live state that comes back empty is told everything again', async (t) => {
+  it('publishes everything again after Redis restarts empty', async (t) => {
     const { a, clock } = await settledPair(t);
     a.facts.restartEmpty();
     await clock.advance(200);
     assert.match((await a.facts.readOwn()).get('a') ?? '', /"isHeld":true/);
   });
 
-  it('an address that is left on the interface of a node that does not own it is taken off', async (t) => {
+  it('removes a leftover address from a node that does not own it', async (t) => {
     const { b, clock } = await settledPair(t);
     b.addresses.held.add(ADDRESS);
     b.addresses.failing = 2;
@@ -325,7 +336,7 @@ spec('ownership', (it) => {
     assert.is(b.lines.filter((line) => line.includes('no netlink today')).length, 2);
   });
 
-  it('an address that somebody took off the owner is put on again', async (t) => {
+  it('restores an address that was removed from its owner', async (t) => {
     const { a, clock } = await settledPair(t);
     assert.ok(a.addresses.has(ADDRESS));
     a.addresses.held.delete(ADDRESS);
@@ -333,7 +344,7 @@ spec('ownership', (it) => {
     assert.ok(a.addresses.has(ADDRESS));
   });
 
-  it('a node service that is restarted in the middle of a move leaves nothing on the interface', async (t) => {
+  it('leaves no address on the interface when the node service restarts during a move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     const moved = a.ownership.move('a', 'm1');
     while (!b.addresses.has(ADDRESS)) await clock.advance(1);
@@ -345,7 +356,7 @@ spec('ownership', (it) => {
     assert.not.ok(b.addresses.has(ADDRESS));
   });
 
-  it('while adverts are lost the partner keeps the address, and it is listened for them until they come', async (t) => {
+  it('leaves the address with the partner while advertisements are lost, and listens until they return', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.setMaster(true);
     assert.is(b.state(), 'Doubting');
@@ -358,10 +369,10 @@ spec('ownership', (it) => {
     b.isHeard = true;
     await clock.advance(100);
     assert.equal([b.state(), b.weight()], ['Other', 0]);
-    assert.is(a.addresses.announced, 1, 'the owner has called the phones back');
+    assert.is(a.addresses.announced, 1, 'the owner has announced the address again');
   });
 
-  it('adverts that are late once are no lost path', async (t) => {
+  it('does not report a lost path when advertisements are late once', async (t) => {
     const { b, clock } = await settledPair(t);
     b.setMaster(true);
     while (b.state() !== 'Yielding') await clock.advance(1);
@@ -375,13 +386,13 @@ spec('ownership', (it) => {
     );
   });
 
-  it('what thaws and reads an old confirmation puts nothing on its interface', async (t) => {
+  it('adds no address after resuming from a freeze and reading an old confirmation', async (t) => {
     const { a, b, clock } = await settledPair(t);
     a.setMaster(false);
     await clock.advance(100);
     b.setMaster(true);
     b.addresses.held.add(ADDRESS);
-    // keepalived has let go, and says so a moment after the confirmation was read.
+    // keepalived has released the address, and reports it just after the confirmation is read.
     b.addresses.held.delete(ADDRESS);
     await clock.advance(100);
     assert.is(b.state(), 'Settled');
@@ -391,7 +402,7 @@ spec('ownership', (it) => {
     assert.not.ok(b.addresses.has(ADDRESS));
   });
 
-  it('a node service whose own facts cannot be read at first counts on above them once they can', async (t) => {
+  it('recovers its generation when its own records become readable after start-up', async (t) => {
     const { a, b, clock } = await settledPair(t);
     for (let round = 0; round < 3; round += 1) {
       a.ownership.stop();
@@ -404,18 +415,18 @@ spec('ownership', (it) => {
     }
   });
 
-  it('a weight file that somebody changed says what it should again within a second', async (t) => {
+  it('restores an edited weight file within a second', async (t) => {
     const { a, clock } = await settledPair(t);
     writeFileSync(a.weightFile, '0\n');
     await clock.advance(1100);
     assert.is(a.weight(), 100);
   });
 
-  it('a weight file that cannot be written is tried again and complained about once', async (t) => {
+  it('retries an unwritable weight file and logs the error once', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
     t.defer(() => rm(folder, { recursive: true, force: true }));
     const clock = new FakeClock();
-    const side = new Side(join(folder, 'missing'), 'a', FakeOwnershipFacts.pair()[0]);
+    const side = new Side(join(folder, 'missing'), 'a', FakeOwnershipRecords.pair()[0]);
     await side.start('a', 'b', clock);
     t.defer(() => {
       side.ownership.stop();

@@ -2,7 +2,7 @@ import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import type { OpenConnection } from '../../../../cluster/ownership/open-connections.js';
 import { StrandedConnections } from '../../../../cluster/ownership/stranded-connections.js';
-import { FakeOwnershipFacts } from '../../../support/fakes/fake-ownership-facts.js';
+import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-facts.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const [OF_A, OF_B] = ['10.77.0.11', '10.77.0.12'];
@@ -14,10 +14,10 @@ class Node {
   readonly asked: (readonly [string, readonly OpenConnection[]])[] = [];
   readonly here: Set<string>;
   readonly stranded: StrandedConnections;
-  /** By the kernel. */
+  /** The kernel's connection list. */
   listed: string;
 
-  constructor(facts: FakeOwnershipFacts, here: readonly string[], listed: string) {
+  constructor(facts: FakeOwnershipRecords, here: readonly string[], listed: string) {
     this.here = new Set(here);
     this.listed = listed;
     this.stranded = new StrandedConnections({
@@ -35,49 +35,49 @@ class Node {
   }
 }
 
-spec('phones whose node is gone', (it) => {
-  it('are asked once by the node that gets the address, and not about an address that it had', async () => {
-    const [factsOfA, factsOfB] = FakeOwnershipFacts.pair();
+spec('stranded TCP connections', (it) => {
+  it('are probed once by the node that receives the address, and only for that address', async () => {
+    const [factsOfA, factsOfB] = FakeOwnershipRecords.pair();
     const a = new Node(factsOfA, [OF_A], PHONE_AT_A);
     const b = new Node(factsOfB, [OF_B], '');
-    await a.stranded.look();
-    await b.stranded.look();
+    await a.stranded.poll();
+    await b.stranded.poll();
     b.here.add(OF_A);
-    await b.stranded.look();
-    await b.stranded.look();
-    assert.equal(b.asked, [], 'callers come first');
+    await b.stranded.poll();
+    await b.stranded.poll();
+    assert.equal(b.asked, [], 'calls have priority');
     await b.clock.advance(700);
     assert.equal(b.asked, [[OF_A, [{ localPort: 5060, remoteAddress: '10.77.0.105', remotePort: 40_001 }]]]);
     assert.equal(a.asked, []);
   });
 
-  it('are asked also when they had connected in the last second before the address left', async () => {
-    const [factsOfA, factsOfB] = FakeOwnershipFacts.pair();
+  it('are probed even if they were opened in the last second before the move', async () => {
+    const [factsOfA, factsOfB] = FakeOwnershipRecords.pair();
     const a = new Node(factsOfA, [OF_A], '');
     const b = new Node(factsOfB, [OF_B], '');
-    await a.stranded.look();
-    await b.stranded.look();
+    await a.stranded.poll();
+    await b.stranded.poll();
     a.listed = PHONE_AT_A;
     a.here.delete(OF_A);
     b.here.add(OF_A);
-    await b.stranded.look();
-    await a.stranded.look();
+    await b.stranded.poll();
+    await a.stranded.poll();
     await b.clock.advance(700);
     assert.is(b.asked[0]?.[1].length, 1);
   });
 
-  it('find out by themselves when live state is away or nothing can be sent, and the log says so', async () => {
-    const [facts] = FakeOwnershipFacts.pair();
+  it('are left alone with a logged warning when Redis is unavailable', async () => {
+    const [facts] = FakeOwnershipRecords.pair();
     const { stranded, here, clock, lines } = new Node(facts, [OF_A], PHONE_AT_A);
-    await stranded.look();
+    await stranded.poll();
     facts.setAway(true);
     here.add(OF_B);
-    await stranded.look();
+    await stranded.poll();
     await clock.advance(0);
     assert.match(lines.pop() ?? '', /notice only when they speak/);
     for (let second = 0; second < 30; second += 1) {
       await clock.advance(1000);
-      await stranded.look();
+      await stranded.poll();
     }
     assert.is(lines.length, 1);
     assert.match(lines[0] ?? '', /the partner does not hear/);

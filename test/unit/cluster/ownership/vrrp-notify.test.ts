@@ -28,7 +28,7 @@ async function openFolder(t: TestContext): Promise<{ fifo: string; memory: strin
 }
 
 spec('vrrp-notify', (it) => {
-  it('lines about instances are read, all others passed over', () => {
+  it('parses instance lines and ignores all others', () => {
     assert.equal(parseVrrpLine('INSTANCE "Va" MASTER 250'), { instance: 'Va', state: 'MASTER' });
     assert.equal(parseVrrpLine('INSTANCE "Vb" FAULT 0'), { instance: 'Vb', state: 'FAULT' });
     for (const line of ['', 'GROUP "x" MASTER 100', 'INSTANCE "Va" DANCING 100', 'INSTANCE Va MASTER 1']) {
@@ -36,7 +36,7 @@ spec('vrrp-notify', (it) => {
     }
   });
 
-  it('changes are heard, also when they come in pieces', async (t) => {
+  it('reports state changes, even if a line arrives in pieces', async (t) => {
     const paths = await openFolder(t);
     const vrrp = await VrrpNotify.open({ ...paths, ...PARTS });
     t.defer(() => {
@@ -44,23 +44,23 @@ spec('vrrp-notify', (it) => {
     });
     const heard: string[] = [];
     vrrp.onState((instance, state) => {
-      // Whoever acts on it may be killed by the act: it is kept by then.
+      // The state must be saved before the listener runs, because acting on it may kill the process.
       assert.match(readFileSync(paths.memory, 'utf8'), new RegExp(`"${instance}" ${state}`));
       heard.push(`${instance} ${state}`);
     });
     assert.is(vrrp.findState('Va'), undefined);
     await appendFile(paths.fifo, 'INSTANCE "Va" MAS');
     await appendFile(paths.fifo, 'TER 250\nINSTANCE "Vb" BACKUP 100\n');
-    await waitFor('both are heard', () => heard.length === 2);
+    await waitFor('both changes are reported', () => heard.length === 2);
     assert.equal(heard, ['Va MASTER', 'Vb BACKUP']);
     assert.is(vrrp.findState('Va'), 'MASTER');
     await clock.advance(700);
     assert.is(vrrp.unchangedForMs('Va'), 700);
     await appendFile(paths.fifo, 'INSTANCE "Va" MASTER 200\n');
-    await waitFor('it says so again', () => vrrp.unchangedForMs('Va') === 0);
+    await waitFor('the repeated state is received', () => vrrp.unchangedForMs('Va') === 0);
   });
 
-  it('a line without an end does not fill the memory', async (t) => {
+  it('bounds the memory used by an unterminated line', async (t) => {
     const paths = await openFolder(t);
     const vrrp = await VrrpNotify.open({ ...paths, ...PARTS });
     t.defer(() => {
@@ -68,14 +68,14 @@ spec('vrrp-notify', (it) => {
     });
     for (let index = 0; index < 20; index += 1) await appendFile(paths.fifo, 'x'.repeat(10_000));
     await appendFile(paths.fifo, '\nINSTANCE "Va" FAULT 0\n');
-    await waitFor('the next line is heard', () => vrrp.findState('Va') === 'FAULT');
+    await waitFor('the next line is received', () => vrrp.findState('Va') === 'FAULT');
   });
 
-  it('after a restart the last state is known, and what came meanwhile is heard', async (t) => {
+  it('restores the last state after a restart and receives later changes', async (t) => {
     const paths = await openFolder(t);
     const first = await VrrpNotify.open({ ...paths, ...PARTS });
     await appendFile(paths.fifo, 'INSTANCE "Va" MASTER 200\n');
-    await waitFor('it is kept', async () => {
+    await waitFor('the state is saved', async () => {
       const kept = await VrrpNotify.open({ ...paths, ...PARTS });
       kept.close();
       return kept.findState('Va') === 'MASTER';
@@ -87,10 +87,10 @@ spec('vrrp-notify', (it) => {
     });
     assert.is(second.findState('Va'), 'MASTER');
     await appendFile(paths.fifo, 'INSTANCE "Va" BACKUP 100\n');
-    await waitFor('the change is heard', () => second.findState('Va') === 'BACKUP');
+    await waitFor('the change is received', () => second.findState('Va') === 'BACKUP');
   });
 
-  it('a memory that is rubbish counts as nothing known', async (t) => {
+  it('ignores corrupt lines in the state file', async (t) => {
     const paths = await openFolder(t);
     await writeFile(paths.memory, '\0\0{"what":1}\nINSTANCE "Vb" BACKUP 0\n');
     const vrrp = await VrrpNotify.open({ ...paths, ...PARTS });
@@ -101,7 +101,7 @@ spec('vrrp-notify', (it) => {
     assert.is(vrrp.findState('Vb'), 'BACKUP');
   });
 
-  it('without a FIFO it says so', async () => {
+  it('fails to open without a FIFO', async () => {
     await assertRejects(
       VrrpNotify.open({ fifo: '/nonexistent', memory: '/nonexistent', ...PARTS }),
       /ENOENT/,

@@ -1,7 +1,7 @@
-import { decideStanding, type StandingView } from '../../../../cluster/site-role/decide-site-role.js';
+import { decideSiteRole, type SiteRoleView } from '../../../../cluster/site-role/decide-site-role.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const ALONE: StandingView = {
+const ALONE: SiteRoleView = {
   before: 'island',
   hasDrSite: true,
   isPartnerFull: false,
@@ -9,7 +9,7 @@ const ALONE: StandingView = {
   isConfirmed: false,
 };
 
-const CASES: readonly (readonly [string, Partial<StandingView>, string])[] = [
+const CASES: readonly (readonly [string, Partial<SiteRoleView>, string])[] = [
   ['nobody answers it', {}, 'island'],
   ['its partner has gone on all the time', { isPartnerFull: true }, 'full'],
   ['the DR site says that it waits', { drSite: 'waiting' }, 'full'],
@@ -25,9 +25,9 @@ const CASES: readonly (readonly [string, Partial<StandingView>, string])[] = [
   ['the DR site waits again', { before: 'fenced', drSite: 'waiting' }, 'full'],
 ];
 
-spec('a node that was switched on', (it) => {
+spec("a node's site role", (it) => {
   for (const [when, seen, standing] of CASES)
     it(`is ${standing === 'island' ? 'an island' : standing} when ${when}`, () => {
-      assert.is(decideStanding({ ...ALONE, ...seen }), standing);
+      assert.is(decideSiteRole({ ...ALONE, ...seen }), standing);
     });
 });

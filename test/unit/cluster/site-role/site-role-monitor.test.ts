@@ -3,9 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, RealClock, type Clock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
-import type { DrStanding } from '../../../../cluster/site-role/decide-site-role.js';
-import { answerNodes, askDrSite } from '../../../../cluster/site-role/dr-answer.js';
-import { findStanding, isIsland, StandingWatch } from '../../../../cluster/site-role/site-role-monitor.js';
+import type { DrRole } from '../../../../cluster/site-role/decide-site-role.js';
+import { serveDrQueries, queryDrSite } from '../../../../cluster/site-role/dr-query.js';
+import {
+  findSiteRole,
+  isIsolated,
+  SiteRoleMonitor,
+} from '../../../../cluster/site-role/site-role-monitor.js';
 import { findFreePort } from '../../../support/free-port.js';
 import { assert, spec, type TestContext } from '../../../support/spec.js';
 import { notYet, waitFor } from '../../../support/wait.js';
@@ -16,7 +20,7 @@ const log = openLog({ name: 'test', level: 'silent' });
 class Node {
   readonly file: string;
   isPartnerFull = false;
-  drSite: DrStanding | undefined;
+  drSite: DrRole | undefined;
   hasReported = false;
   clock: Clock = clock;
   readonly logged: string[] = [];
@@ -32,47 +36,47 @@ class Node {
     return new Node(folder);
   }
 
-  async start(t: TestContext): Promise<StandingWatch> {
-    const watch = new StandingWatch({
+  async start(t: TestContext): Promise<SiteRoleMonitor> {
+    const monitor = new SiteRoleMonitor({
       file: this.file,
       hasDrSite: true,
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isPartnerFull: () => this.isPartnerFull,
       hasReported: () => Promise.resolve(this.hasReported),
-      askDrSite: () => {
+      queryDrSite: () => {
         this.looks += 1;
         return Promise.resolve(this.drSite);
       },
     });
     t.defer(() => {
-      watch.stop();
+      monitor.stop();
     });
-    await watch.start();
-    return watch;
+    await monitor.start();
+    return monitor;
   }
 
   isFull(): Promise<unknown> {
     return waitFor(
-      'it is full',
-      async () => !(await isIsland(this.file)) || notYet(await readFile(this.file)),
+      'the role is full',
+      async () => !(await isIsolated(this.file)) || notYet(await readFile(this.file)),
     );
   }
 }
 
-spec('whether a node is an island', (it) => {
-  it('is told to its processes at once, and again when the DR site answers', async (t) => {
+spec('site role monitor', (it) => {
+  it('publishes the role at once, and again when the DR site responds', async (t) => {
     const node = await Node.make(t);
-    assert.is(await isIsland(node.file), false, 'nobody has said anything');
-    const watch = await node.start(t);
-    assert.is(await isIsland(node.file), true);
-    assert.ok(watch.islandSinceWallMs);
+    assert.is(await isIsolated(node.file), false, 'no role has been published');
+    const monitor = await node.start(t);
+    assert.is(await isIsolated(node.file), true);
+    assert.ok(monitor.isolatedSinceWallMs);
     node.drSite = 'waiting';
     await node.isFull();
-    assert.equal([watch.standing, watch.islandSinceWallMs], ['full', null]);
+    assert.equal([monitor.standing, monitor.isolatedSinceWallMs], ['full', null]);
   });
 
-  it('is an error in the log only when it lasts longer than a site needs to be switched on', async (t) => {
+  it("logs isolation as an error only if it outlasts a site's start-up", async (t) => {
     const node = await Node.make(t);
     const time = new FakeClock();
     node.clock = time;
@@ -85,52 +89,52 @@ spec('whether a node is an island', (it) => {
     assert.match(node.logged.join(), /"level":"error".*is an island/);
   });
 
-  it('is asked no more after a restart of the process', async (t) => {
+  it('keeps the full role across a process restart', async (t) => {
     const node = await Node.make(t);
     node.isPartnerFull = true;
     await node.start(t);
     node.isPartnerFull = false;
     assert.is((await node.start(t)).standing, 'full');
-    assert.is(await isIsland(node.file), false);
+    assert.is(await isIsolated(node.file), false);
   });
 
-  it('is no question for a node that has run an older release since its power came', async (t) => {
+  it('assumes the full role if an older release has run since boot', async (t) => {
     const node = await Node.make(t);
     node.hasReported = true;
     assert.is((await node.start(t)).standing, 'full');
   });
 
-  it('stays so for a fenced node through a restart of the process, whatever its partner says', async (t) => {
+  it('keeps a node fenced across a process restart, regardless of its partner', async (t) => {
     const node = await Node.make(t);
     node.drSite = 'serving';
     const first = await node.start(t);
-    await waitFor('it is fenced', () => findStanding(node.file) === 'fenced');
+    await waitFor('the node is fenced', () => findSiteRole(node.file) === 'fenced');
     first.stop();
     node.drSite = undefined;
     node.isPartnerFull = true;
     assert.is((await node.start(t)).standing, 'fenced');
-    assert.is(await isIsland(node.file), true);
+    assert.is(await isIsolated(node.file), true);
   });
 
-  it('ends when two persons say so', async (t) => {
+  it('ends isolation when two operators confirm', async (t) => {
     const node = await Node.make(t);
-    const watch = await node.start(t);
-    watch.confirm();
+    const monitor = await node.start(t);
+    monitor.confirm();
     await node.isFull();
   });
 });
 
-spec('the question to the DR site', (it) => {
-  it('is answered to whoever has the key of the site, and by nobody else', async (t) => {
+spec('DR site query', (it) => {
+  it('succeeds only with the site key', async (t) => {
     const port = await findFreePort();
     const address = '127.0.0.1';
     const options = (siteKey: string) => ({ own: { id: 'a', address }, port, siteKey, clock, log });
-    assert.is(await askDrSite(options('right'), address), undefined, 'nobody is there');
-    let standing: DrStanding = 'waiting';
-    t.defer(answerNodes(options('right'), () => standing));
-    await waitFor('it answers', async () => (await askDrSite(options('right'), address)) === 'waiting');
+    assert.is(await queryDrSite(options('right'), address), undefined, 'no server is listening');
+    let standing: DrRole = 'waiting';
+    t.defer(serveDrQueries(options('right'), () => standing));
+    await waitFor('it answers', async () => (await queryDrSite(options('right'), address)) === 'waiting');
     standing = 'serving';
-    assert.is(await askDrSite(options('right'), address), 'serving');
-    assert.is(await askDrSite(options('wrong'), address), undefined);
+    assert.is(await queryDrSite(options('right'), address), 'serving');
+    assert.is(await queryDrSite(options('wrong'), address), undefined);
   });
 });

@@ -16,7 +16,7 @@ interface Note {
   readonly times?: number;
 }
 
-/** As many statements as the note says. */
+/** Plans as many statements as the note's `times` specifies. */
 function planNote({ kind, data }: OutboxEntry): readonly Statement[] {
   if (kind !== 'note') throw new RangeError(`"${kind}" is no note`);
   const { text, times = 1 } = data as Note;
@@ -76,8 +76,8 @@ function refusedLines(files: FakeJournalFiles): Readonly<Record<string, unknown>
   return lines.map((line) => JSON.parse(line) as Readonly<Record<string, unknown>>);
 }
 
-spec('the writer into the store', (it) => {
-  it('makes the tables first, and sends what is there in one transaction', async (t) => {
+spec('BatchingWriter', (it) => {
+  it('migrates first, then sends the pending entries in one transaction', async (t) => {
     const bench = await openBench(t);
     const { clock, store, put, written, writer } = bench;
     put('a', 'b');
@@ -98,7 +98,7 @@ spec('the writer into the store', (it) => {
     });
   });
 
-  it('sends no more than the bounds of a request, in order, and an entry never in halves', async (t) => {
+  it('respects the request limits, keeps the order and never splits an entry', async (t) => {
     const { clock, store, outbox, written } = await openBench(t, { statementsMax: 10, bytesMax: 500 });
     for (let number = 0; number < 30; number += 1) {
       outbox.put({ kind: 'note', data: { text: String(number), times: 3 } });
@@ -113,7 +113,7 @@ spec('the writer into the store', (it) => {
     assert.equal([...new Set(store.requests.map((request) => request.length))], [9, 12]);
   });
 
-  it('waits while the store is away, with a backlog that tells, and loses nothing', async (t) => {
+  it('reports its backlog during a store outage and loses nothing', async (t) => {
     const { clock, store, put, written, writer } = await openBench(t);
     store.state = 'away';
     for (let minute = 0; minute < 60; minute += 1) {
@@ -124,7 +124,7 @@ spec('the writer into the store', (it) => {
     assert.equal([backlog.entries, backlog.isStoreReachable], [60, false]);
     assert.is(backlog.oldestAgeMs, 3_600_000);
     assert.match(backlog.lastError ?? '', /writing to the store: .*it is away/);
-    // 5 s at most between two attempts, and with jitter half of it on average.
+    // Attempts are at most 5 s apart, and half that on average with jitter.
     assert.ok(store.attempts > 3600 / 5 && store.attempts < 3600, String(store.attempts));
     store.state = 'up';
     await clock.advance(5100);
@@ -135,7 +135,7 @@ spec('the writer into the store', (it) => {
     assert.equal([writer.backlog().entries, writer.backlog().isStoreReachable], [0, true]);
   });
 
-  it('gathers entries for a request, and none after an outage: then half of the time is for others', async (t) => {
+  it('delays requests to batch entries, but drains a backlog at a 50 % duty cycle', async (t) => {
     const { clock, store, put, writer } = await openBench(t, { gatherMs: 500 });
     const execute = store.execute.bind(store);
     store.execute = async (statements) => {
@@ -156,7 +156,7 @@ spec('the writer into the store', (it) => {
     assert.ok(store.requests.length - before <= 11, String(store.requests.length - before));
   });
 
-  it('warns of a store that stays away, not of one that elects a leader', async (t) => {
+  it('warns about a lasting outage but not about a leader election', async (t) => {
     const lines: string[] = [];
     const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
     const { clock, store, put } = await openBench(t, { log });
@@ -177,7 +177,7 @@ spec('the writer into the store', (it) => {
     assert.is(lines.length, 2);
   });
 
-  it('sends the same again, and in the same order, when nobody knows whether it was written', async (t) => {
+  it('resends the same statements in order when the outcome is unknown', async (t) => {
     const { clock, store, put } = await openBench(t);
     store.state = 'unknown';
     put('a', 'b');
@@ -190,7 +190,7 @@ spec('the writer into the store', (it) => {
     assert.equal([...new Set(requests)], ['ab', 'c']);
   });
 
-  it('puts aside with its reason what the store refuses for its content, and writes the others', async (t) => {
+  it('sets aside a rejected entry with its reason and writes the others', async (t) => {
     const { clock, store, put, written, writer, files, outbox } = await openBench(t);
     store.refusal = ([, text]) => (text === 'bad' ? 'CHECK constraint failed: text' : undefined);
     put('a', 'bad', 'b');
@@ -209,7 +209,7 @@ spec('the writer into the store', (it) => {
     assert.equal([writer.backlog().entries, writer.backlog().refused], [0, 2]);
   });
 
-  it('keeps a refused entry in memory while the disk is full', async (t) => {
+  it('keeps a rejected entry in memory while the disk is full', async (t) => {
     const { clock, store, put, writer, files } = await openBench(t);
     store.refusal = ([, text]) => (text === 'bad' ? 'syntax error' : undefined);
     files.freeBytes = 0;
@@ -223,7 +223,7 @@ spec('the writer into the store', (it) => {
     assert.is(refusedLines(files).length, 1);
   });
 
-  it('makes the tables again when one is missing, and then puts aside what names none', async (t) => {
+  it('migrates again when a table is missing, then sets aside entries that still fail', async (t) => {
     const { clock, store, put, written, writer } = await openBench(t);
     let isMissing = true;
     store.refusal = ([, text]) => (text === 'bad' || isMissing ? 'no such table: note' : undefined);
@@ -238,7 +238,7 @@ spec('the writer into the store', (it) => {
     assert.is(writer.backlog().refused, 1);
   });
 
-  it('waits for a store that is ill instead of putting entries aside', async (t) => {
+  it('waits for an unhealthy store instead of setting entries aside', async (t) => {
     const { clock, store, put, written, writer } = await openBench(t);
     store.refusal = () => 'database or disk is full';
     put('a');
@@ -249,7 +249,7 @@ spec('the writer into the store', (it) => {
     assert.equal(written(), ['a']);
   });
 
-  it('stopped in the middle, leaves the rest in the outbox for the next', async (t) => {
+  it('leaves unwritten entries in the outbox when it is stopped', async (t) => {
     const { clock, store, put, writer, outbox } = await openBench(t);
     store.state = 'away';
     put('a');

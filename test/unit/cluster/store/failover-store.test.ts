@@ -3,8 +3,8 @@ import { FailoverStore } from '../../../../cluster/store/failover-store.js';
 import { FakeStore } from '../../../support/fakes/fake-store.js';
 import { assert, assertRejects, spec } from '../../../support/spec.js';
 
-spec('the stores of several nodes as one', (it) => {
-  it('ask the next one after one that is away, and the first again after a time', async () => {
+spec('FailoverStore', (it) => {
+  it('fails over from an unavailable store, and retries the first after a delay', async () => {
     const clock = new FakeClock();
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock, returnMs: 1000 });
@@ -21,7 +21,7 @@ spec('the stores of several nodes as one', (it) => {
     assert.equal(own.statements, [['C']]);
   });
 
-  it('stay with the one that refuses a statement: another would refuse it, too', async () => {
+  it('does not fail over when a statement is rejected', async () => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });
     own.refusal = () => 'syntax error';
@@ -31,7 +31,7 @@ spec('the stores of several nodes as one', (it) => {
     assert.equal([own.attempts, partner.attempts], [2, 0]);
   });
 
-  it('take no writes while the node may not do everything, and answer questions', async () => {
+  it('rejects writes but allows reads while the node is isolated', async () => {
     const own = new FakeStore();
     let isClosed = true;
     const store = new FailoverStore({
@@ -46,7 +46,7 @@ spec('the stores of several nodes as one', (it) => {
     assert.equal(own.statements, [['C']]);
   });
 
-  it('read the own copy while it has no leader, and say that of a write, though the others are away', async () => {
+  it('reads the local replica without a leader, and reports "no leader" for writes although the others are down', async () => {
     const [own, ...others] = [new FakeStore(), new FakeStore(), new FakeStore()] as const;
     const store = new FailoverStore({ stores: [own, ...others], clock: new FakeClock() });
     own.state = 'unknown';
@@ -61,7 +61,7 @@ spec('the stores of several nodes as one', (it) => {
     );
   });
 
-  it('come round to the first when all are away', async () => {
+  it('wraps around to the first store when all are unavailable', async () => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });
     own.state = partner.state = 'away';

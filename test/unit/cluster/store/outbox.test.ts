@@ -10,7 +10,7 @@ interface Bench {
   readonly files: FakeJournalFiles;
   readonly clock: FakeClock;
   readonly outbox: Outbox;
-  /** What a process that starts on the same disk finds. */
+  /** Opens the outbox as a new process on the same disk would. */
   readonly restart: (options?: Partial<OutboxOptions>) => Promise<Outbox>;
 }
 
@@ -32,7 +32,7 @@ function numbersOf(entries: readonly { readonly data: object }[]): unknown[] {
   return entries.map(({ data }) => (data as { readonly number: number }).number);
 }
 
-/** Everything that is left, as a writer takes it. */
+/** Takes and acknowledges all remaining entries, as the writer would. */
 async function drain(outbox: Outbox, entriesMax = 100): Promise<unknown[]> {
   const numbers: unknown[] = [];
   for (;;) {
@@ -49,7 +49,7 @@ function range(first: number, last: number): number[] {
 }
 
 spec('the outbox', (it) => {
-  it('writes what was put within 50 ms by one write to the disk', async () => {
+  it('flushes the entries of each 50 ms with one disk write', async () => {
     const { files, clock, outbox, restart } = await openBench();
     putMany(outbox, 1, 20);
     await clock.advance(49);
@@ -67,7 +67,7 @@ spec('the outbox', (it) => {
     assert.is((await restart()).status().entries, 120);
   });
 
-  it('gives entries in their order, again until they are acknowledged', async () => {
+  it('returns entries in order, repeatedly until they are acknowledged', async () => {
     const { clock, outbox } = await openBench();
     putMany(outbox, 1, 5);
     assert.equal(await outbox.take(9, Infinity), [], 'not on the disk yet');
@@ -81,7 +81,7 @@ spec('the outbox', (it) => {
     assert.is(outbox.status().entries, 3);
   });
 
-  it('starts again with what was not acknowledged, and numbers go on', async () => {
+  it('restarts with the unacknowledged entries and continues the sequence numbers', async () => {
     const { clock, outbox, restart } = await openBench();
     putMany(outbox, 1, 5);
     await clock.advance(50);
@@ -102,7 +102,7 @@ spec('the outbox', (it) => {
     assert.equal(await drain(await restart()), []);
   });
 
-  it('cut off at any byte of its journal, has every whole line before and nothing else', async () => {
+  it('recovers exactly the complete lines when the journal is truncated at any byte', async () => {
     const { files, clock, outbox } = await openBench();
     outbox.put({
       kind: 'note',
@@ -122,12 +122,12 @@ spec('the outbox', (it) => {
       assert.is(bench.outbox.inherited.size, whole > 0 ? 1 : 0);
       putMany(bench.outbox, 90, 91);
       await bench.clock.advance(50);
-      // What comes behind the torn line is not lost with it.
+      // Entries added after the torn line must survive.
       assert.equal(await drain(await bench.restart()), [...range(1, whole), 90, 91], String(cut));
     }
   });
 
-  it('leaves out a line that was changed, and goes on behind it', async () => {
+  it('skips a corrupt line and continues after it', async () => {
     const { files, clock, outbox, restart } = await openBench();
     putMany(outbox, 1, 3);
     await clock.advance(50);
@@ -141,7 +141,7 @@ spec('the outbox', (it) => {
     assert.is(second.status().entries, 0);
   });
 
-  it('goes on into a new segment, and removes those of which everything is done', async () => {
+  it('rotates segments and deletes those that are fully stored', async () => {
     const { files, clock, outbox, restart } = await openBench({ segmentBytesMax: 300 });
     for (let number = 1; number <= 12; number += 1) {
       putMany(outbox, number, number);
@@ -157,7 +157,7 @@ spec('the outbox', (it) => {
     assert.equal(await drain(await restart()), range(13, 18));
   });
 
-  it('keeps in memory no more than its bound, and reads the rest again when its turn comes', async () => {
+  it('respects its memory limit and reloads the remaining entries from disk', async () => {
     const { clock, outbox } = await openBench({ segmentBytesMax: 1000, memoryBytesMax: 500 });
     for (let number = 1; number <= 200; number += 1) {
       putMany(outbox, number, number);
@@ -174,7 +174,7 @@ spec('the outbox', (it) => {
     assert.equal([outbox.status().entries, outbox.status().bytes, outbox.status().oldestAgeMs], [0, 0, 0]);
   });
 
-  it('loses nothing while it is written and read at once', async (t) => {
+  it('loses nothing under concurrent writes and reads', async (t) => {
     const { clock, outbox } = await openBench({ segmentBytesMax: 700, memoryBytesMax: 900 });
     const taken: unknown[] = [];
     let put = 0;
@@ -191,9 +191,9 @@ spec('the outbox', (it) => {
     assert.equal(taken, range(1, 1500));
   });
 
-  // Within the first line, and behind it.
+  // The disk fills up within the first line, and after it.
   for (const freeBytes of [20, 100]) {
-    it(`keeps entries in memory while the disk is full, and each comes once: ${String(freeBytes)} bytes free`, async () => {
+    it(`buffers entries while the disk is full and delivers each once: ${String(freeBytes)} bytes free`, async () => {
       const { files, clock, outbox, restart } = await openBench({ undurableBytesMax: 2000 });
       putMany(outbox, 1, 2);
       await clock.advance(50);
@@ -217,7 +217,7 @@ spec('the outbox', (it) => {
     });
   }
 
-  it('needs no disk for what the store has taken meanwhile, however long that is', async () => {
+  it('works indefinitely without a disk while the store accepts entries', async () => {
     const { files, clock, outbox, restart } = await openBench({ undurableBytesMax: 2000 });
     files.freeBytes = 0;
     for (let number = 1; number <= 200; number += 1) {
@@ -239,7 +239,7 @@ spec('the outbox', (it) => {
     assert.equal(await drain(second), [201]);
   });
 
-  it('says of a disk that does not answer at all that it fails', async () => {
+  it('reports a hung disk as failing', async () => {
     const { files, clock, outbox } = await openBench();
     let open = (): void => undefined;
     files.gate = new Promise((resolve) => (open = resolve));
@@ -248,13 +248,13 @@ spec('the outbox', (it) => {
     assert.is(outbox.status().isJournalFailing, false);
     await clock.advance(100);
     assert.is(outbox.status().isJournalFailing, true);
-    assert.equal(numbersOf(await outbox.take(9, Infinity)), [1], 'the store is there at least');
+    assert.equal(numbersOf(await outbox.take(9, Infinity)), [1], 'the entry can still reach the store');
     open();
     await clock.advance(100);
     assert.equal([outbox.status().isJournalFailing, outbox.status().undurableEntries], [false, 0]);
   });
 
-  it('starts with a folder that cannot be read, and says so', async () => {
+  it('starts with an unreadable directory and reports it', async () => {
     const files = new FakeJournalFiles();
     files.readError = new Error('input/output error');
     const { clock, outbox } = await openBench({}, files);
@@ -264,7 +264,7 @@ spec('the outbox', (it) => {
     assert.equal(numbersOf(await outbox.take(9, Infinity)), [1]);
   });
 
-  it('never throws at who puts', async () => {
+  it('never throws from put', async () => {
     const { outbox } = await openBench();
     const ring: { self?: object } = {};
     ring.self = ring;
@@ -276,7 +276,7 @@ spec('the outbox', (it) => {
     assert.is(outbox.status().lost, 2);
   });
 
-  it('keeps what it is told to keep over segments and processes, until it is told otherwise', async () => {
+  it('preserves kept values across segments and processes until they are deleted', async () => {
     const { clock, outbox, restart } = await openBench({ segmentBytesMax: 200 });
     for (let number = 1; number <= 6; number += 1) {
       outbox.put({ kind: 'note', data: {}, keep: { key: `call ${String(number)}`, value: { number } } });
@@ -293,7 +293,7 @@ spec('the outbox', (it) => {
     assert.is(second.status().entries, 1);
   });
 
-  it('closed, has everything on the disk', async () => {
+  it('flushes everything to disk on close', async () => {
     const { outbox, restart } = await openBench({ segmentBytesMax: 300 });
     putMany(outbox, 1, 50);
     await outbox.close();

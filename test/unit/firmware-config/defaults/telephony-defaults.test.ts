@@ -16,16 +16,16 @@ import { assert, spec } from '../../../support/spec.js';
 const site = parseSite(exampleSite());
 const { telephony, routing } = parseExampleCalls(site);
 
-spec('what a telephony document need not say', (it) => {
-  it('is what the appliance does by itself', () => {
+spec('telephony config defaults', (it) => {
+  it("match the appliance's built-in defaults", () => {
     assert.equal(TELEPHONY_DEFAULTS.featureCodes, DEFAULT_FEATURE_CODES);
     assert.equal(TELEPHONY_DEFAULTS.dispatch, DEFAULT_DISPATCH);
     assert.equal(TELEPHONY_DEFAULTS.pinRules, DEFAULT_PIN_RULES);
   });
 
-  it('is there when nothing of it is said', () => {
+  it('are applied when the fields are omitted', () => {
     const silent = exampleTelephony() as Record<string, unknown>;
-    for (const key of ['queues', 'notReadyReasons', 'dispositions', 'callTakers'])
+    for (const key of ['queues', 'notReadyReasons', 'dispositions', 'agents'])
       Reflect.deleteProperty(silent, key);
     const parsed = parseTelephony(silent, { routing, site });
     assert.equal(parsed.featureCodes, DEFAULT_FEATURE_CODES);
@@ -35,8 +35,8 @@ spec('what a telephony document need not say', (it) => {
   });
 });
 
-spec('settings of the queues', (it) => {
-  it('are there for every department, as the appliance wants them', () => {
+spec('queue settings', (it) => {
+  it('exist for every department, in the shape that the appliance expects', () => {
     const settings: DispatchSettings = dispatchSettingsOf(telephony, routing);
     assert.equal(
       Object.keys(settings.departments),
@@ -54,7 +54,7 @@ spec('settings of the queues', (it) => {
     assert.is(settings.reserve, 1);
   });
 
-  it('of a department that is not named are the defaults', () => {
+  it('use the defaults for an unlisted department', () => {
     assert.equal(dispatchSettingsOf(telephony, routing).departments['complaints'], {
       departmentId: 'complaints',
       strategy: 'longestIdle',

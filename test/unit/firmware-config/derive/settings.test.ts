@@ -1,4 +1,4 @@
-/** What the hospital changes in the panel of how its callers are served. */
+/** Tests the call-handling settings that the hospital edits in the panel. */
 import type { TSchema } from 'typebox';
 import { isOperatingError } from '../../../../cluster/base/errors.js';
 import { checkRoutingChange } from '../../../../firmware-config/validate/check-routing-change.js';
@@ -36,7 +36,7 @@ interface Bounded {
   readonly maximum?: number;
 }
 
-/** `queues.ringMs` is a field of each queue. */
+/** Returns the schema at a dotted path, descending into arrays: `queues.ringMs` is a field of each queue. */
 function schemaAt(path: string): Bounded {
   const parts = path.split('.');
   const found = parts.reduce<TSchema>((schema, part) => {
@@ -47,21 +47,21 @@ function schemaAt(path: string): Bounded {
   return found;
 }
 
-spec('settings of the hospital', (it) => {
-  it('are a part of the telephony document, which stays as it is beside them', () => {
+spec('hospital settings', (it) => {
+  it('are part of the telephony config and leave the rest of it unchanged', () => {
     assert.equal(withSettings(telephony, settings), telephony);
     const named = { ...settings, hospital: { zh: '仁和医院', en: 'Renhe Hospital' } };
     assert.equal(settingsOf(withSettings(telephony, named)), named);
     assert.equal(withSettings(withSettings(telephony, named), settings), telephony);
   });
 
-  it('are sealed when they are right', () => {
+  it('are sealed when valid', () => {
     const changed: Settings = { ...settings, queues: [QUEUE], wrapUpMs: 5000 };
     const { document, isSealed } = openSealed('settings', JSON.parse(check(changed)));
     assert.equal([document, isSealed], [changed, true]);
   });
 
-  it('are refused with each field: out of bounds, against each other, unknown, and what is not theirs to change', () => {
+  it('are rejected by field when out of range, inconsistent, unknown or not editable', () => {
     assert.equal(
       pathsOf(() => check({ ...settings, wrapUpMs: -1 })),
       ['wrapUpMs'],
@@ -82,7 +82,7 @@ spec('settings of the hospital', (it) => {
     );
   });
 
-  it('keep nobody from removing a department of the routing', () => {
+  it('do not prevent removing a department from the routing config', () => {
     const travel = { id: 'travel', names: { zh: '旅行门诊', en: 'Travel clinic' } };
     const queues = [{ ...QUEUE, departmentId: travel.id }];
     const more = { ...routing, departments: [...routing.departments, travel] };
@@ -95,7 +95,7 @@ spec('settings of the hospital', (it) => {
     );
   });
 
-  it('have the bounds and defaults that the page knows', () => {
+  it('have the same limits and defaults as the panel page', () => {
     assert.equal({ ...ORDINARY_QUEUE }, { ...TELEPHONY_DEFAULTS.queue });
     for (const [path, [least, most]] of Object.entries(LIMITS)) {
       const { minimum, maximum } = schemaAt(path);

@@ -103,15 +103,15 @@ const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: stri
   ],
 ];
 
-spec('a routing document', (it) => {
-  it('that is right comes back complete and frozen', () => {
+spec('a routing config', (it) => {
+  it('is returned complete and frozen when valid', () => {
     const routing = parseRouting(exampleRouting);
     assert.equal(routing.numbers[2]?.skills, []);
     assert.is(routing.words[0]?.confidenceMin, 0.5);
     assert.throws(() => (routing.numbers as unknown[]).pop(), /read only|not extensible|Cannot delete/);
   });
 
-  it('may have its numbers as people dial them', () => {
+  it('may give numbers as they are dialled', () => {
     const spellings = [
       '01065129120',
       '65129120',
@@ -147,7 +147,7 @@ spec('a routing document', (it) => {
     ]);
   });
 
-  it('that was accepted once is accepted for ever, also with a number in two spellings', () => {
+  it('stays valid once accepted, even with a number in two formats', () => {
     const input = changed((all) => {
       all.numbers.unshift({ id: 'one', number: '65129000', ...target });
       all.numbers.push({ id: 'two', number: '01065128000', ...target });
@@ -160,14 +160,14 @@ spec('a routing document', (it) => {
   });
 
   for (const [sentence, input, path] of REFUSALS) {
-    it(`with ${sentence} is refused at ${path}, with what to write instead`, () => {
+    it(`with ${sentence} is rejected at ${path} with a fix`, () => {
       const problem = problemsOf(input).find((one) => one.path === path);
       assert.ok(problem, JSON.stringify(problemsOf(input)));
       assert.ok(problem.fix.length > 5);
     });
   }
 
-  it('with one mistake in an action has one line for it', () => {
+  it('with one mistake in an action reports one problem', () => {
     const lines = (action: unknown): readonly string[] =>
       problemsOf(changed((all) => (all.words[1] = { ...all.words[1], action }))).map(describeProblem);
     const forms =
@@ -182,7 +182,7 @@ spec('a routing document', (it) => {
     ]);
   });
 
-  it('of any rubbish is refused without falling over', () => {
+  it('is rejected without a crash for arbitrary input', () => {
     for (const rubbish of [null, 1, 'x', [], {}, { version: 2 }, { departments: 'all' }]) {
       assert.ok(problemsOf(rubbish).length > 0);
     }

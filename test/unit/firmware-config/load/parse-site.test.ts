@@ -8,7 +8,7 @@ import { assert, spec } from '../../../support/spec.js';
 
 type Json = Record<string, unknown>;
 
-/** The example with the given change made to it. */
+/** Returns the example site with a change applied. */
 function changed(change: (site: Json & { nodes: Json[]; places: Json[] }) => void): unknown {
   const site = exampleSite() as Json & { nodes: Json[]; places: Json[] };
   change(site);
@@ -40,7 +40,7 @@ const LDAP = {
 };
 const [NURSES, HEADS] = ['cn=nurses,dc=hospital', 'cn=heads,dc=hospital'];
 
-/** The example with a directory. */
+/** Returns the example site with an LDAP directory. */
 function withDirectory(groups: readonly object[], more: object = {}): unknown {
   return changed((site) => (site['signIn'] = { ldap: { ...LDAP, groups, ...more } }));
 }
@@ -67,7 +67,7 @@ const REFUSALS: readonly Refusal[] = [
   {
     sentence: 'a group of the directory stands once',
     input: withDirectory([
-      { group: NURSES, roles: ['callTaker'] },
+      { group: NURSES, roles: ['agent'] },
       { group: NURSES.toUpperCase(), roles: ['supervisor'] },
     ]),
     path: 'signIn.ldap.groups[1].group',
@@ -75,7 +75,7 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     sentence: 'a directory is not asked without TLS',
-    input: withDirectory([{ group: NURSES, roles: ['callTaker'] }], {
+    input: withDirectory([{ group: NURSES, roles: ['agent'] }], {
       servers: ['ldap://dc1.hospital.example'],
     }),
     path: 'signIn.ldap.servers[0]',
@@ -190,7 +190,7 @@ const REFUSALS: readonly Refusal[] = [
 ];
 
 spec('parse-site', (it) => {
-  it('the example site of each layout is complete, frozen and has every default', () => {
+  it('returns the example of each layout complete and frozen, with all defaults', () => {
     for (const layout of ['pair+dr', 'two-two-one'] as const) {
       const site = parseSite(exampleSite(layout));
       assert.is(site.vrrp.advertIntervalMs, 30);
@@ -207,7 +207,7 @@ spec('parse-site', (it) => {
     });
   }
 
-  it('all problems are named at once, one line each', () => {
+  it('reports all problems at once, one line each', () => {
     const input = changed((site) => {
       site['vrrp'] = { advertIntervalMs: 5 };
       site['raft'] = { leaderLeaseMs: 1 };
@@ -221,7 +221,7 @@ spec('parse-site', (it) => {
     );
   });
 
-  it('partners are the two full nodes of one place', () => {
+  it('treats the two full nodes of a location as partners', () => {
     const site = parseSite(exampleSite('two-two-one'));
     assert.equal(
       ['a', 'b', 'd', 'e', 'w'].map((id) => findPartner(site, id)?.id),
@@ -230,7 +230,7 @@ spec('parse-site', (it) => {
     assert.is(findPartner(parseSite(exampleSite()), 'd'), undefined);
   });
 
-  it("a node's index does not depend on the order in the document", () => {
+  it('gives a node the same index regardless of its order in the config', () => {
     const site = parseSite(changed((input) => input.nodes.reverse()));
     assert.equal(
       ['a', 'b', 'd'].map((id) => fullNodeIndex(site, id)),
@@ -238,20 +238,20 @@ spec('parse-site', (it) => {
     );
   });
 
-  it('a node that the site does not have is refused with those it has', () => {
+  it('rejects an unknown node and lists the known ones', () => {
     const site = parseSite(exampleSite());
     assert.match(problemsOf(() => getNode(site, 'x'), undefined)[0]?.fix ?? '', /a, b, d/);
   });
 });
 
 spec('parse-node', (it) => {
-  it('a node document needs only its version and its node', () => {
+  it('needs only the version and the node ID', () => {
     const node = parseNode({ version: 1, nodeId: 'a' });
     assert.is(node.interface, 'eth0');
     assert.is(node.paths.config, '/etc/wardline');
   });
 
-  it('a relative path is refused', () => {
+  it('rejects a relative path', () => {
     const problem = problemsOf(parseNode, { version: 1, nodeId: 'a', paths: { data: 'here' } })[0];
     assert.is(problem?.path, 'paths.data');
     assert.match(problem?.fix ?? '', /absolute path/);

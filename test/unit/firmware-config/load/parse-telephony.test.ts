@@ -10,7 +10,7 @@ import { assert, spec } from '../../../support/spec.js';
 
 type Json = Record<string, unknown>;
 type Lists = Json &
-  Record<'seats' | 'callTakers' | 'queues' | 'trunks' | 'dispositions' | 'notReadyReasons', Json[]>;
+  Record<'seats' | 'agents' | 'queues' | 'trunks' | 'dispositions' | 'notReadyReasons', Json[]>;
 
 const site = parseSite(exampleSite());
 const routing = parseRouting(exampleRouting);
@@ -42,8 +42,8 @@ const WITH_SCHEMA: readonly Refusal[] = [
   ['no outside line for emergencies', 'emergencyOutside', (all) => delete all['emergencyOutside']],
   ['a password in place of its hash', 'seats[0].ha1', (all) => (all.seats[0]!['ha1'] = 'demo-8001')],
   ['a hash that is cut', 'seats[1].ha1.sha256', (all) => (all.seats[1]!['ha1'] = { sha256: 'ab' })],
-  ['a PIN in place of its hash', 'callTakers[0].pinHash', (all) => (all.callTakers[0]!['pinHash'] = '4001')],
-  ['a call-taker whom no phone can dial', 'callTakers[0].id', (all) => (all.callTakers[0]!['id'] = 'wang')],
+  ['a PIN in place of its hash', 'agents[0].pinHash', (all) => (all.agents[0]!['pinHash'] = '4001')],
+  ['a call-taker whom no phone can dial', 'agents[0].id', (all) => (all.agents[0]!['id'] = 'wang')],
   ['media that no phone speaks', 'seats[0].media', (all) => (all.seats[0]!['media'] = 'dtls')],
   ['a code without a star', 'featureCodes.login', (all) => (all['featureCodes'] = { login: '11' })],
   ['a source of the whole world', 'trunks[0].allowedSources[0]', allowEverybody],
@@ -68,7 +68,7 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
   ['an extension twice', 'seats[1].extension', (all) => (all.seats[1]!['extension'] = '8001')],
   ['a user twice', 'seats[1].user', (all) => (all.seats[1]!['user'] = '8001')],
   ['a seat twice', 'seats[2].id', (all) => (all.seats[2]!['id'] = 'seat-8001')],
-  ['a call-taker twice', 'callTakers[1].id', (all) => (all.callTakers[1]!['id'] = '1001')],
+  ['a call-taker twice', 'agents[1].id', (all) => (all.agents[1]!['id'] = '1001')],
   ['a trunk twice', 'trunks[1].id', (all) => (all.trunks[1]!['id'] = 'main')],
   ['a queue twice', 'queues[1].departmentId', (all) => (all.queues[1]!['departmentId'] = 'emergency')],
   ['a reason twice', 'notReadyReasons[1].code', (all) => (all.notReadyReasons[1]!['code'] = '1')],
@@ -81,8 +81,8 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
   ],
   [
     'a call-taker of such a department',
-    'callTakers[2].departments[0]',
-    (all) => (all.callTakers[2]!['departments'] = ['ghost']),
+    'agents[2].departments[0]',
+    (all) => (all.agents[2]!['departments'] = ['ghost']),
   ],
   ['a queue of one', 'queues[0].departmentId', (all) => (all.queues[0]!['departmentId'] = 'ghost')],
   ['an overflow to one', 'queues[0].overflowTo', (all) => (all.queues[0]!['overflowTo'] = 'ghost')],
@@ -148,14 +148,13 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
   ],
   [
     'a PIN hash that costs nothing to guess',
-    'callTakers[0].pinHash',
-    (all) =>
-      (all.callTakers[0]!['pinHash'] = String(all.callTakers[0]!['pinHash']).replace('$1024$', '$16$')),
+    'agents[0].pinHash',
+    (all) => (all.agents[0]!['pinHash'] = String(all.agents[0]!['pinHash']).replace('$1024$', '$16$')),
   ],
 ];
 
-spec('a telephony document', (it) => {
-  it('that is right comes back complete and frozen', () => {
+spec('a telephony config', (it) => {
+  it('is returned complete and frozen when valid', () => {
     const telephony = parseTelephony(example, { routing, site });
     assert.is(telephony.seats.length, 12);
     assert.is(telephony.wrapUpMs, 30_000);
@@ -166,7 +165,7 @@ spec('a telephony document', (it) => {
   });
 
   for (const [sentence, path, change] of [...WITH_SCHEMA, ...BETWEEN_FIELDS]) {
-    it(`with ${sentence} is refused at ${path}, with what to write instead`, () => {
+    it(`with ${sentence} is rejected at ${path} with a fix`, () => {
       const problems = problemsOf(changed(change));
       const problem = problems.find((one) => one.path === path);
       assert.ok(problem, JSON.stringify(problems));
@@ -174,7 +173,7 @@ spec('a telephony document', (it) => {
     });
   }
 
-  it('is told of every problem at once', () => {
+  it('has all its problems reported at once', () => {
     const input = changed((all) => {
       all.seats[1]!['user'] = '8001';
       all.trunks[0]!['backupFor'] = 'ghost';
@@ -185,7 +184,7 @@ spec('a telephony document', (it) => {
     );
   });
 
-  it('that fits one routing is refused with another', () => {
+  it('that matches one routing config is rejected with another', () => {
     const other = { ...routing, departments: routing.departments.filter(({ id }) => id !== 'complaints') };
     assert.equal(
       problemsOf(example, other).map(({ problem }) => problem),
@@ -193,7 +192,7 @@ spec('a telephony document', (it) => {
     );
   });
 
-  it('of any rubbish is refused without falling over', () => {
+  it('is rejected without a crash for arbitrary input', () => {
     for (const rubbish of [null, 1, 'x', [], {}, { version: 2 }, { seats: 'all' }])
       assert.ok(problemsOf(rubbish).length > 0);
   });

@@ -7,7 +7,7 @@ import { examplePassword, exampleTelephony } from '../../../../firmware-config/d
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { planPhones } from '../../../../firmware-config/phones/plan-phones.js';
 import { renderBaresip, renderYealink } from '../../../../firmware-config/phones/render-phone.js';
-import { sealDocument } from '../../../../firmware-config/load/sealed-config.js';
+import { sealConfig } from '../../../../firmware-config/load/sealed-config.js';
 import { parseExampleCalls } from '../../../support/example-calls.js';
 import { projectRoot } from '../../../support/project-files.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -17,15 +17,15 @@ const site = parseSite(exampleSite());
 const { telephony } = parseExampleCalls(site);
 const secretOf = (extension: string) => ({ extension, password: examplePassword(extension) });
 
-spec('settings of desk phones', (it) => {
-  it('have both service addresses, that of the own node first, and DR', () => {
+spec('desk phone settings', (it) => {
+  it("list both service addresses, starting with the seat's own node, and DR", () => {
     const [odd, even] = planPhones(site, telephony, [secretOf('8001'), secretOf('8002')]);
     assert.equal(odd?.servers, ['10.77.0.11', '10.77.0.12']);
     assert.equal(even?.servers, ['10.77.0.12', '10.77.0.11']);
     assert.equal(even?.drServers, ['10.78.0.11']);
   });
 
-  it('are refused with the seat when the password is not the one that the registrar knows', () => {
+  it("are rejected, naming the seat, if the password does not match the registrar's hash", () => {
     const secrets = [secretOf('8001'), { extension: '8002', password: 'typo' }, secretOf('9999')];
     assert.throws(
       () => planPhones(site, telephony, secrets),
@@ -33,7 +33,7 @@ spec('settings of desk phones', (it) => {
     );
   });
 
-  it('encrypt signalling and media of a seat that does', () => {
+  it('encrypt signalling and media for an SRTP seat', () => {
     const [phone] = planPhones(site, telephony, [secretOf('8012')]);
     assert.ok(phone);
     const yealink = renderYealink(phone);
@@ -51,7 +51,7 @@ spec('settings of desk phones', (it) => {
     assert.is(first, `<sip:8012@10.77.0.12:5061;transport=tls>;${login};regint=90;mediaenc=srtp-mand`);
   });
 
-  it('let a phone believe the certificates that the nodes have', () => {
+  it("make the phone trust the nodes' certificates", () => {
     const [plain, encrypted] = planPhones(site, telephony, [secretOf('8001'), secretOf('8012')]);
     assert.ok(plain && encrypted);
     assert.not.match(renderYealink(plain, 'http://10.77.0.30/ca.pem'), 'static.');
@@ -61,7 +61,7 @@ spec('settings of desk phones', (it) => {
     assert.match(signed, '\nstatic.security.trust_certificates = 1\n');
   });
 
-  it('have the ports of the site', () => {
+  it('use the ports of the site', () => {
     const moved = parseSite({ ...(exampleSite() as object), ports: { sip: 5070, sipTls: 5071 } });
     const [plain, encrypted] = planPhones(moved, telephony, [secretOf('8001'), secretOf('8012')]);
     assert.ok(plain && encrypted);
@@ -70,15 +70,15 @@ spec('settings of desk phones', (it) => {
     assert.match(renderBaresip(plain), '<sip:8001@10.77.0.11:5070>');
   });
 
-  it('are written by a command, for nobody else to read', (t) => {
+  it('are written to private files by the command', (t) => {
     const folder = makeFolder(t);
     const put = (name: string, content: string): string => {
       writeFileSync(join(folder, name), content);
       return join(folder, name);
     };
     const documents = [
-      // As it stands in /etc/wardline.
-      put('site.json', sealDocument('site', site)),
+      // Sealed, as in /etc/wardline.
+      put('site.json', sealConfig('site', site)),
       '--telephony',
       put('telephony.json', JSON.stringify(exampleTelephony())),
       '--routing',

@@ -1,6 +1,6 @@
 import { decideDispatchProblems } from '../../../../firmware-config/preflight/decide-dispatch-problems.js';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { homeOfSeat } from '../../../../firmware-config/derive/dispatch-settings.js';
+import { dispatchNodeOfSeat } from '../../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../support/example-calls.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -20,8 +20,8 @@ function check(change: (seat: Seat) => Partial<Seat> | undefined, of = site): re
 
 const isOf = (id: string, { departments }: Seat): boolean => departments.includes(id);
 
-spec('seats that one node dispatches alone', (it) => {
-  it('are none in the demonstration hospital, nor when nobody says who dispatches them', () => {
+spec('one-sided seat dispatch', (it) => {
+  it('is not reported for the demo hospital, nor without explicit dispatch nodes', () => {
     assert.equal(
       check(() => ({})),
       [],
@@ -34,12 +34,14 @@ spec('seats that one node dispatches alone', (it) => {
     assert.equal(decideDispatchProblems(site, { telephony: { ...telephony, seats }, routing }), []);
   });
 
-  it('keep their node when another phone comes or goes, so that two documents agree on them', () => {
-    const homes = ['8001', '8002', '8009', '8010'].map((extension) => homeOfSeat({ extension }, ['a', 'b']));
+  it('assigns the default node by extension alone, so that differing configs agree', () => {
+    const homes = ['8001', '8002', '8009', '8010'].map((extension) =>
+      dispatchNodeOfSeat({ extension }, ['a', 'b']),
+    );
     assert.equal(homes, ['b', 'a', 'b', 'b']);
   });
 
-  it('are named when they are all of a department, with what to write', () => {
+  it('is reported with a fix when one node has all seats of a department', () => {
     assert.equal(
       check((seat) => (isOf('complaints', seat) ? { dispatchNode: 'a' } : {})),
       [
@@ -49,13 +51,13 @@ spec('seats that one node dispatches alone', (it) => {
     );
   });
 
-  it('are named when they are all that take emergencies', () => {
+  it('is reported when one node has all emergency seats', () => {
     const problems = check(({ extension }) => ({ takesEmergencies: ['8001', '8003'].includes(extension) }));
     assert.is(problems.length, 1);
     assert.match(problems[0] ?? '', /^telephony\.seats\[2\].*takes emergencies of "emergency".*at b wait/);
   });
 
-  it('are no fault where there is one seat, or one node', () => {
+  it('is not reported for a single seat or a single node', () => {
     assert.equal(
       check((seat) => (isOf('complaints', seat) && seat.extension === '8012' ? undefined : {})),
       [],

@@ -1,6 +1,6 @@
-import { decideWorldProblems } from '../../../../firmware-config/preflight/decide-host-problems.js';
+import { decideHostProblems } from '../../../../firmware-config/preflight/decide-host-problems.js';
 import { namedFiles } from '../../../../firmware-config/preflight/named-files.js';
-import type { HeldPort, WorldFacts } from '../../../../firmware-config/preflight/host-facts.js';
+import type { HeldPort, HostFacts } from '../../../../firmware-config/preflight/host-facts.js';
 import { neededFiles } from '../../../../firmware-config/preflight/decide-program-problems.js';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
 import { parseNode } from '../../../../firmware-config/load/parse-node.js';
@@ -19,14 +19,14 @@ const GIB = 1024 ** 3;
 const BUILT_MS = Date.UTC(2026, 0, 1);
 
 const PROGRAMS = new Map(neededFiles(site, node('a')).map((program) => [program, program]));
-const without = (...missing: readonly string[]): Partial<WorldFacts> => ({
+const without = (...missing: readonly string[]): Partial<HostFacts> => ({
   programs: new Map([...PROGRAMS].filter(([program]) => !missing.includes(program))),
 });
 
 const CERTIFICATE = { path: 'node.sipTls.certFile', file: '/etc/ssl/sip.pem', user: 'wardline-sip' };
 
-/** A machine on which node a may start at once. */
-const FIT: WorldFacts = {
+/** Facts of a host on which node a can start. */
+const SUITABLE_HOST: HostFacts = {
   interfaces: new Map([
     ['lo', ['127.0.0.1']],
     ['eth0', ['10.77.0.1']],
@@ -34,7 +34,7 @@ const FIT: WorldFacts = {
   arpAnswers: [{ address: '10.77.0.2', mac: '02:00:00:00:00:02' }],
   heldPorts: [{ protocol: 'tcp', address: '*', port: 22, program: 'sshd', pid: 1, unit: 'ssh.service' }],
   programs: PROGRAMS,
-  closedPrograms: new Set(),
+  unreadablePrograms: new Set(),
   namedFiles: [],
   nodeVersion: 'v20.19.0',
   isClockSynchronised: true,
@@ -47,17 +47,17 @@ const FIT: WorldFacts = {
   openFilesMax: 1_048_576,
 };
 
-function problems(change: Partial<WorldFacts>, of = 'a', more: object = {}): string[] {
-  return decideWorldProblems({ ...FIT, ...change }, site, node(of, more)).map(describeProblem);
+function problems(change: Partial<HostFacts>, of = 'a', more: object = {}): string[] {
+  return decideHostProblems({ ...SUITABLE_HOST, ...change }, site, node(of, more)).map(describeProblem);
 }
 
-const held = (change: Partial<HeldPort>): Partial<WorldFacts> => ({
+const held = (change: Partial<HeldPort>): Partial<HostFacts> => ({
   heldPorts: [{ protocol: 'tcp', address: '*', port: 6379, program: 'redis-server', pid: 7, ...change }],
 });
 
 interface Finding {
   readonly sentence: string;
-  readonly facts: Partial<WorldFacts>;
+  readonly facts: Partial<HostFacts>;
   readonly said: RegExp;
 }
 
@@ -84,7 +84,7 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     sentence: 'a release that only root may read is named with the command that opens it',
-    facts: { closedPrograms: new Set(['/opt/wardline/artefacts/programs/calls.js']) },
+    facts: { unreadablePrograms: new Set(['/opt/wardline/artefacts/programs/calls.js']) },
     said: /^node\.paths\.wardline: .*calls\.js is closed to .*"chmod -R go\+rX \/opt\/wardline\/"/,
   },
   {
@@ -139,7 +139,7 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     sentence: 'a stranger who answers for a service address is named by its network card',
-    facts: { arpAnswers: [...FIT.arpAnswers, { address: '10.77.0.12', mac: '02:00:00:00:00:99' }] },
+    facts: { arpAnswers: [...SUITABLE_HOST.arpAnswers, { address: '10.77.0.12', mac: '02:00:00:00:00:99' }] },
     said: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is answered by .*02:00:00:00:00:99\./,
   },
   {
@@ -221,8 +221,8 @@ const FINDINGS: readonly Finding[] = [
   },
 ];
 
-spec('the check of the world', (it) => {
-  it('has nothing to say of a machine that is fit', () => {
+spec('preflight host check', (it) => {
+  it('reports no problems for a suitable host', () => {
     assert.equal(problems({}), []);
   });
 
@@ -234,7 +234,7 @@ spec('the check of the world', (it) => {
     });
   }
 
-  it('looks for every file that the documents name, as the service that reads it', () => {
+  it('checks every file that the configs name, as the user of the service that reads it', () => {
     const [file, secret] = ['/etc/a', '/etc/b'];
     const signIn = { ldap: { caFile: file, readerPasswordFile: secret }, oidc: { clientSecretFile: secret } };
     const files = namedFiles(
@@ -261,25 +261,25 @@ spec('the check of the world', (it) => {
     assert.equal(problems({ arpAnswers: addresses.map((address) => ({ address, mac })) }), []);
   });
 
-  it('lets SSH listen anywhere as long as the open port is among them', () => {
+  it('accepts any SSH ports as long as the opened port is among them', () => {
     const sshd = { protocol: 'tcp', address: '*', program: 'sshd' } as const;
     const heldPorts = [22, 2222].map((port) => ({ ...sshd, port }));
     assert.equal(problems({ heldPorts }), []);
     assert.equal(problems({ heldPorts }, 'a', { sshPort: 2222 }), []);
-    // A forwarded port of somebody who is logged in.
+    // A port forwarded by a logged-in user.
     assert.equal(problems({ heldPorts: [{ ...sshd, address: '127.0.0.1', port: 6010 }] }), []);
   });
 
-  it('lets our own running processes keep their ports', () => {
+  it('lets running Wardline processes keep their ports', () => {
     assert.equal(problems(held({ unit: 'wardline-redis-own.service' })), []);
   });
 
-  it('does not mind a port on an address or of a protocol that we do not use', () => {
+  it('ignores a port on an address or protocol that Wardline does not use', () => {
     assert.equal(problems(held({ address: '192.0.2.1' })), []);
     assert.equal(problems(held({ protocol: 'udp' })), []);
   });
 
-  it('names a relay that holds a thousand ports once', () => {
+  it('reports a process that holds a thousand ports only once', () => {
     const heldPorts = Array.from({ length: 1000 }, (_, index) => ({
       protocol: 'udp' as const,
       address: '*',
@@ -292,19 +292,19 @@ spec('the check of the world', (it) => {
     assert.match(found[0] ?? '', /UDP port 30000 /);
   });
 
-  it('says everything at once', () => {
+  it('reports all problems at once', () => {
     assert.is(problems({ swapBytes: 1, memoryBytes: 1, wallMs: 0 }).length, 3);
   });
 
-  it('takes a small machine without calls for a witness', () => {
-    const witness: WorldFacts = {
-      ...FIT,
+  it('accepts a small host without call services as a witness', () => {
+    const witness: HostFacts = {
+      ...SUITABLE_HOST,
       interfaces: new Map([['eth0', ['10.79.0.1']]]),
       programs: new Map(['/usr/local/bin/rqlited', '/usr/sbin/nft'].map((program) => [program, program])),
       heldPorts: [{ protocol: 'tcp', address: '*', port: 6379, program: 'redis-server', pid: 7 }],
       memoryBytes: GIB,
       openFilesMax: 1024,
     };
-    assert.equal(decideWorldProblems(witness, wide, node('w')), []);
+    assert.equal(decideHostProblems(witness, wide, node('w')), []);
   });
 });

@@ -9,12 +9,12 @@ const withOutbound = (...numbers: readonly string[]) => ({
   outbound: numbers.map((number) => ({ id: 'one', number, trunkIds: ['main'] })),
 });
 
-spec('police, fire brigade and ambulance', (it) => {
-  it('are reached from the demonstration hospital', () => {
+spec('public emergency numbers', (it) => {
+  it('are reachable from the demo hospital', () => {
     assert.equal(decideNumberProblems(routing), []);
   });
 
-  it('are named when no rule leads to them', () => {
+  it('are reported when no rule matches them', () => {
     const [found, ...others] = decideNumberProblems(withOutbound('+*', '110'));
     assert.equal(others, []);
     assert.match(found?.problem ?? '', /^119 cannot/);
@@ -23,7 +23,7 @@ spec('police, fire brigade and ambulance', (it) => {
     assert.is(decideNumberProblems({ ...routing, outbound }).length, 1);
   });
 
-  it('have these numbers in China only', () => {
+  it('are checked only in China', () => {
     const numberPlan = { ...routing.numberPlan, countryCode: '49' };
     assert.equal(decideNumberProblems({ ...withOutbound('+*'), numberPlan }), []);
   });

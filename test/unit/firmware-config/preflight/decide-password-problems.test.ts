@@ -7,8 +7,8 @@ import { assert, spec } from '../../../support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 
-spec('the password of a phone', (it) => {
-  it('is not what everybody tries first', () => {
+spec('phone password check', (it) => {
+  it('reports commonly guessed passwords', () => {
     const withPassword = (password: string) => ({
       ...telephony,
       seats: telephony.seats.map((seat) =>
@@ -24,7 +24,7 @@ spec('the password of a phone', (it) => {
     assert.equal(decidePasswordProblems(withPassword('5f0c9a7d1be24c6688aa01f3')), []);
   });
 
-  it('is right in the demonstration hospital', () => {
+  it('accepts the passwords of the demo hospital', () => {
     assert.equal(decidePasswordProblems(telephony), []);
   });
 });

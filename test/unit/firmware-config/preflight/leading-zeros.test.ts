@@ -11,7 +11,7 @@ import { makeFolder } from '../../../support/store/make-folder.js';
 const zeros = JSON.parse(JSON.stringify(exampleSite()).replace('10.77.0.0/24', '10.077.0.0/24')) as unknown;
 
 spec('an address with leading zeros', (it) => {
-  it('is refused by the check before anything is written, with what to write instead', (t) => {
+  it('is rejected with a fix by the preflight check before anything is written', (t) => {
     const folder = makeFolder(t);
     const [site, node, to] = [join(folder, 'site.json'), join(folder, 'node.json'), join(folder, 'rendered')];
     writeFileSync(site, JSON.stringify(zeros));
@@ -34,7 +34,7 @@ spec('an address with leading zeros', (it) => {
     }, /1 problem.*\n {2}trunks\[0\]\.allowedSources\[1\]: .* Write 203\.0\.113\.16\/28\./);
   });
 
-  it('is still read where a node was set up with it', () => {
+  it('is still accepted on a node that was installed with it', () => {
     assert.is(parseSite(zeros).places[0]?.subnet, '10.077.0.0/24');
   });
 });

@@ -12,8 +12,8 @@ tcp LISTEN 0      511 [::ffff:10.77.0.1]:80       *:* users:(("node",pid=14,fd=1
 tcp LISTEN 0      511                *:443      *:*
 `;
 
-spec('what ss and arping print', (it) => {
-  it('sockets are read with their holders, every address being "*"', () => {
+spec('parsing of ss and arping output', (it) => {
+  it('parses sockets with their processes, and wildcard addresses as "*"', () => {
     assert.equal(parseSockets(SOCKETS), [
       { protocol: 'udp', address: '127.0.0.53', port: 53, program: 'systemd-resolve', pid: 9 },
       { protocol: 'udp', address: '::1', port: 323, program: '' },
@@ -24,7 +24,7 @@ spec('what ss and arping print', (it) => {
     assert.equal(parseSockets(''), []);
   });
 
-  it('answers by ARP are read with the network card', () => {
+  it('parses ARP replies with their MAC addresses', () => {
     const output =
       'ARPING 10.77.0.11 from 0.0.0.0 eth0\n' +
       'Unicast reply from 10.77.0.11 [02:42:0A:4D:00:0B]  0.689ms\nSent 1 probes\n';
@@ -32,7 +32,7 @@ spec('what ss and arping print', (it) => {
     assert.equal(parseArpAnswers('Received 0 response(s)\n'), []);
   });
 
-  it('the unit of a process is the last service of its control group', () => {
+  it("takes a process's unit from the service in its control group", () => {
     assert.is(parseUnit('0::/system.slice/wardline-node.service\n'), 'wardline-node.service');
     assert.is(parseUnit('0::/system.slice/system-x.slice/redis@1.service/worker\n'), 'redis@1.service');
     assert.is(parseUnit('9:name=systemd:/\n0::/user.slice/session-1.scope\n'), undefined);

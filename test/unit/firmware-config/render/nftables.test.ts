@@ -24,7 +24,7 @@ spec('the packet filter', (it) => {
     }
   });
 
-  it('asks for no state where a service address is concerned', () => {
+  it('filters service addresses statelessly', () => {
     const text = rules('a');
     assert.not.match(block(text, 'to-service'), /ct state/);
     const input = block(text, 'input');
@@ -34,12 +34,12 @@ spec('the packet filter', (it) => {
     assert.not.match(text, /invalid/);
   });
 
-  it('knows both service addresses of a pair, and the only one of a node alone', () => {
+  it('lists both service addresses of a pair, or the single one of a node without a partner', () => {
     assert.match(block(rules('a'), 'service'), /\{ 10\.77\.0\.11, 10\.77\.0\.12 \}/);
     assert.match(block(rules('d'), 'service'), /\{ 10\.78\.0\.11 \}/);
   });
 
-  it('lets the partner alone to live state and adverts', () => {
+  it('allows only the partner to reach Redis and send VRRP', () => {
     const fromPartner = (text: string): string[] =>
       text.split('\n').filter((line) => /vrrp|6379|6381/.test(line) && line.includes('accept'));
     assert.ok(fromPartner(rules('b')).every((line) => line.includes('ip saddr 10.77.0.1 ')));
@@ -47,14 +47,14 @@ spec('the packet filter', (it) => {
     assert.equal(fromPartner(rules('d')), []);
   });
 
-  it('lets in SSH where the node document says that it listens', () => {
+  it('opens the SSH port from the node config', () => {
     assert.match(block(rules('a'), 'input'), /^ {4}tcp dport 22 accept$/m);
     const moved = renderNftables(site, parseNode({ version: 1, nodeId: 'a', sshPort: 2222 }));
     assert.match(block(moved, 'input'), /^ {4}tcp dport 2222 accept$/m);
     assert.not.match(moved, /dport 22 /);
   });
 
-  it('knows every other node as a voter, itself not', () => {
+  it('lists every other node as a voter, but not itself', () => {
     assert.match(
       block(rules('e', wide), 'voters'),
       /\{ 10\.77\.0\.1, 10\.77\.0\.2, 10\.78\.0\.1, 10\.79\.0\.1 \}/,
@@ -70,7 +70,7 @@ spec('the packet filter', (it) => {
     );
   });
 
-  it('follows the ports of the site document', () => {
+  it('uses the ports from the site config', () => {
     const other = parseSite({
       ...(exampleSite() as object),
       ports: { sip: 5070, redisLink: 7381, rqliteRaft: 5002 },

@@ -27,7 +27,7 @@ function goldenName(nodeId: string, path: string): string {
 const PASSWORD = 'a1b2';
 const rtpengineConf = (id: string): string => renderRtpengineConf(site, node(id), PASSWORD);
 
-/** What is rendered for the example site, by the name of its golden file. */
+/** Rendered files of the example site, keyed by golden file name. */
 const RENDERED: Readonly<Record<string, string>> = {
   'a-keepalived.conf': renderKeepalivedConf(site, node('a')),
   'b-keepalived.conf': renderKeepalivedConf(site, node('b')),
@@ -42,7 +42,7 @@ const RENDERED: Readonly<Record<string, string>> = {
   'a-rqlited.txt': `${rqlitedArguments(site, node('a')).join('\n')}\n`,
 };
 
-/** What production needs besides; `a-nftables.conf` and so on. */
+/** The additional production files, such as `a-nftables.conf`. */
 const SYSTEM: Readonly<Record<string, string>> = Object.fromEntries(
   [
     { of: site, id: 'a' },
@@ -63,13 +63,13 @@ function option(text: string, key: string): string | undefined {
 
 spec('rendered configuration', (it) => {
   for (const [name, text] of Object.entries({ ...RENDERED, ...SYSTEM })) {
-    it(`${name} is as in the golden file`, async () => {
+    it(`${name} matches its golden file`, async () => {
       if (isUpdate) await writeFile(`${GOLDEN}/${name}`, text);
       assert.fixture(text, await readFile(`${GOLDEN}/${name}`, 'utf8'));
     });
   }
 
-  it('partners know the same media interfaces, each its own first', () => {
+  it('partners have the same media interfaces, each with its own first', () => {
     const [a = '', b = ''] = ['a', 'b'].map((id) => option(rtpengineConf(id), 'interface'));
     assert.ok(a.startsWith('va/10.77.0.11;vb/'));
     assert.ok(b.startsWith('vb/10.77.0.12;va/'));
@@ -82,12 +82,12 @@ spec('rendered configuration', (it) => {
     assert.is(option(b ?? '', 'redis-write')?.split('/')[1], option(a ?? '', 'subscribe-keyspace'));
   });
 
-  it('keepalived stands above the media in real-time priority', () => {
+  it('keepalived has a higher real-time priority than the media', () => {
     const vrrp = /vrrp_rt_priority (\d+)/.exec(renderKeepalivedConf(site, node('a')))?.[1];
     assert.ok(Number(vrrp) > Number(option(rtpengineConf('a'), 'priority')));
   });
 
-  it('a node alone at its place has no keepalived and no replica', () => {
+  it('a node without a partner has no keepalived and no replica', () => {
     const names = (id: string): string[] => planServices(site, node(id)).map((service) => service.name);
     const engines = [
       'redis-own',
@@ -104,7 +104,7 @@ spec('rendered configuration', (it) => {
     assert.throws(() => renderRedisPartnerConf(site, node('d'), PASSWORD), /no partner/);
   });
 
-  it('no service may write where its documents are, which therefore need no signature (ADR 7)', () => {
+  it('no service can write to the config directory, so configs need no signature (ADR 7)', () => {
     for (const one of [node('a'), node('d')])
       for (const { name, user, directories, writablePaths } of planServices(site, one)) {
         const { config } = one.paths;
@@ -122,7 +122,7 @@ spec('rendered configuration', (it) => {
     );
   });
 
-  it('every service starts after those it names', () => {
+  it('every service starts after its dependencies', () => {
     const services = planServices(site, node('a'));
     for (const [index, service] of services.entries()) {
       const earlier = services.slice(0, index).map((other) => other.name);

@@ -16,7 +16,7 @@ const calls = parseExampleCalls(site);
 const node = (nodeId: string, more: object = {}): ReturnType<typeof parseNode> =>
   parseNode({ version: 1, nodeId, ...more });
 
-/** What the engine understands of what is rendered for a node. */
+/** Parses a node's rendered config as the engine would. */
 function read(nodeId: string, more: object = {}, documents = calls): ReturnType<typeof parseEngineArguments> {
   const own = node(nodeId, more);
   const files = sipEngineFiles(own);
@@ -32,8 +32,8 @@ const sockets = (nodeId: string, more: object = {}): string[] =>
 
 const sipTls = { keyFile: '/etc/wardline/sip.key', certFile: '/etc/wardline/sip.pem' };
 
-spec('the configuration of the SIP engine', (it) => {
-  it('has both service addresses of a pair on either node, under the same ids', () => {
+spec('SIP engine config', (it) => {
+  it('has both service addresses of a pair on either node, with the same IDs', () => {
     const expected = ['10.77.0.11', '10.77.0.12'].flatMap((address) => [
       ...['udp', 'tcp'].map((protocol) => `${protocol}:${address}:5060`),
       `tls:${address}:5061`,
@@ -44,14 +44,14 @@ spec('the configuration of the SIP engine', (it) => {
     assert.equal(sockets('d'), ['udp:10.78.0.11:5060', 'tcp:10.78.0.11:5060', 'tls:10.78.0.11:5061']);
   });
 
-  it('speaks TLS with the certificate of the hospital, or with one of its own making', () => {
+  it("uses the hospital's TLS certificate, or a generated one", () => {
     assert.is(read('a').tls?.certFile, sipEngineFiles(node('a')).tlsCertificate);
     const { certFile, ticketKeysFile } = read('a', { sipTls }).tls ?? {};
     assert.equal([certFile, ticketKeysFile], [sipTls.certFile, sipEngineFiles(node('a')).ticketKeys]);
     assert.throws(() => read('a', { sipTls: { keyFile: sipTls.keyFile } }), /sipTls\.certFile: is missing/);
   });
 
-  it('checks the certificates of carriers, by an authority that the hospital names or by the public ones', () => {
+  it("verifies carriers' certificates with the configured CA or the public CAs", () => {
     const { caFile, rejectUnauthorized } = read('a').tls ?? {};
     assert.equal([caFile, rejectUnauthorized], [undefined, true]);
     const own = read('a', { sipTls: { caFile: '/etc/wardline/carriers.pem' } }).tls;
@@ -59,7 +59,7 @@ spec('the configuration of the SIP engine', (it) => {
     assert.is(own?.certFile, sipEngineFiles(node('a')).tlsCertificate);
   });
 
-  it('asks phones for their password and carriers not, whose traffic has no limit per source', () => {
+  it('challenges phones, but exempts carriers from authentication and per-source limits', () => {
     const { digest, limits } = read('a');
     assert.is(digest?.realm, 'wardline.example');
     assert.ok(digest?.methods.includes('INVITE') && digest.methods.includes('REGISTER'));
@@ -69,17 +69,17 @@ spec('the configuration of the SIP engine', (it) => {
     assert.equal(limits.trustedSources, ['10.77.0.20']);
   });
 
-  it('lets no phone register at the address of a carrier or of the pair', () => {
+  it("prevents phones from registering a carrier's or the pair's address", () => {
     assert.equal(read('a').peers, ['10.77.0.20', '10.77.0.11', '10.77.0.12']);
   });
 
-  it('is commanded on loopback only, with a secret of the node', () => {
+  it("accepts control connections on loopback only, with the node's secret", () => {
     const { control, secret } = read('b');
     assert.equal(control, [{ address: '127.0.0.1', port: 9022 }]);
     assert.is(secret, 'secret');
   });
 
-  it('keeps its dialogs where the partner finds them; a node alone has no partner', () => {
+  it('replicates its dialogs only if the node has a partner', () => {
     const { own, partner } = read('a').continuity ?? {};
     assert.equal(
       [own, partner],
@@ -91,7 +91,7 @@ spec('the configuration of the SIP engine', (it) => {
     assert.is(read('d').continuity, undefined);
   });
 
-  it('knows where emergencies go when no call control answers: the partner, the outside line, its backup', () => {
+  it('routes emergencies without call control to the partner, the external line and its backup', () => {
     const [route, ...others] = read('a').fallback?.routes ?? [];
     assert.equal(others, []);
     assert.equal(route?.users, [
@@ -114,7 +114,7 @@ spec('the configuration of the SIP engine', (it) => {
     assert.is(read('d').fallback?.routes[0]?.targets.length, 2);
   });
 
-  it('writes numbers for each of these carriers as that carrier wants them', () => {
+  it('formats fallback numbers as each carrier requires', () => {
     const { telephony } = calls;
     const trunks = telephony.trunks.map((trunk) => ({
       ...trunk,
@@ -128,7 +128,7 @@ spec('the configuration of the SIP engine', (it) => {
     });
   });
 
-  it('knows every way to dial a number that call control knows', () => {
+  it('lists only dialled forms that call control normalises to the same number', () => {
     const { numberPlan } = calls.routing;
     for (const number of [
       '+861065129120',
@@ -152,8 +152,8 @@ spec('the configuration of the SIP engine', (it) => {
   });
 });
 
-spec('files of a node that takes calls', (it) => {
-  it('with hashes of passwords and PINs are for root alone, also in what may be read by all', () => {
+spec('files of a full node', (it) => {
+  it('keep secrets and hashes in root-only files', () => {
     const files = renderNode(site, node('a'), calls);
     const secret = files.filter(({ isSecret }) => isSecret).map(({ path }) => path.split('/').at(-1));
     const live = ['redis-own.conf', 'rtpengine.conf', 'node-live-state.password'];
@@ -167,7 +167,7 @@ spec('files of a node that takes calls', (it) => {
       assert.is(isSecret === true && path.endsWith('.json'), content.includes(ha1.sha256), `${path} ${user}`);
   });
 
-  it('cannot be made without telephony and routing; a witness needs neither', () => {
+  it('cannot be rendered without telephony and routing configs, which a witness does not need', () => {
     assert.throws(() => renderNode(site, node('a'), undefined), /node a takes calls/);
     const wide = parseSite(exampleSite('two-two-one'));
     assert.is(renderNode(wide, node('w'), undefined).length, 2);

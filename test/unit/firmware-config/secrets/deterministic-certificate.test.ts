@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { makeLastingCertificate } from '../../../../firmware-config/secrets/deterministic-certificate.js';
+import { deriveCertificate } from '../../../../firmware-config/secrets/deterministic-certificate.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import {
   makeLiveStateCertificate,
@@ -12,9 +12,9 @@ import { assert, spec } from '../../../support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 
-spec('a certificate that lasts', (it) => {
-  it('is signed by its own key, and valid whatever the clock says', () => {
-    const { certificate, key } = makeLastingCertificate(Buffer.alloc(32, 7), 'wardline live state');
+spec('derived certificate', (it) => {
+  it('is self-signed and valid at any date', () => {
+    const { certificate, key } = deriveCertificate(Buffer.alloc(32, 7), 'wardline live state');
     const x509 = new X509Certificate(certificate);
     assert.is(x509.subject, 'CN=wardline live state');
     assert.ok(x509.verify(x509.publicKey));
@@ -23,13 +23,13 @@ spec('a certificate that lasts', (it) => {
     assert.match(x509.validTo, /^Dec 31 .* 9999/);
   });
 
-  it('is the same for whoever has the secret, and another for anybody else', () => {
+  it('is identical for the same secret and different for another', () => {
     const made = makeLiveStateCertificate(telephony);
     assert.equal(makeLiveStateCertificate(telephony), made);
     assert.is.not(makeLiveStateCertificate({ sharedSecret: 'f'.repeat(64) }).key, made.key);
   });
 
-  it('has a password beside it that fits into the address of a Redis, and is no other key', () => {
+  it('comes with a URL-safe Redis password that differs from the other keys', () => {
     const password = makeLiveStatePassword(telephony);
     assert.match(password, /^[0-9a-f]{64}$/);
     assert.is.not(password, makeNonceKey(telephony));

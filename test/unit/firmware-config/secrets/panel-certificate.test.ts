@@ -18,8 +18,8 @@ import { makeFolder } from '../../../support/store/make-folder.js';
 const site = parseSite(exampleSite());
 const SEED = Buffer.alloc(32, 7);
 
-spec('the certificate of the panel', (it) => {
-  it('is one that browsers take: P-256, its own key, every address of the site', () => {
+spec('panel certificate', (it) => {
+  it('is acceptable to browsers: P-256, self-signed, with every address of the site', () => {
     const { certificate, key } = makePanelCertificate(SEED, {
       ...site,
       hostName: 'wardline.hospital.example',
@@ -27,7 +27,7 @@ spec('the certificate of the panel', (it) => {
     const x509 = new X509Certificate(certificate);
     assert.ok(x509.verify(x509.publicKey));
     assert.ok(x509.checkPrivateKey(createPrivateKey(key)));
-    assert.not.ok(x509.ca, 'its key signs nothing else');
+    assert.not.ok(x509.ca, 'it is not a CA certificate');
     assert.is(x509.publicKey.asymmetricKeyDetails?.namedCurve, 'prime256v1');
     for (const address of ['127.0.0.1', '10.77.0.1', '10.77.0.11', '10.77.0.12', '10.78.0.11'])
       assert.is(x509.checkIP(address), address);
@@ -35,7 +35,7 @@ spec('the certificate of the panel', (it) => {
     assert.is(x509.checkIP('10.77.0.13'), undefined);
   });
 
-  it('is enough for a machine that is told to trust it', async (t) => {
+  it('verifies on a client that trusts it directly', async (t) => {
     const { certificate, key } = makePanelCertificate(SEED, site);
     const server = createServer({ cert: certificate, key }, (socket) => socket.end()).listen(0, '127.0.0.1');
     t.defer(() => server.close());
@@ -47,7 +47,7 @@ spec('the certificate of the panel', (it) => {
     socket.destroy();
   });
 
-  it('is the very same on every node, and another for other names', () => {
+  it('is identical on every node, and gets a new serial number for different names', () => {
     const calls = parseExampleCalls(site);
     const certificates = ['a', 'b', 'd'].map((nodeId) => {
       const files = renderNode(site, parseNode({ version: 1, nodeId }), calls);
@@ -63,7 +63,7 @@ spec('the certificate of the panel', (it) => {
     assert.is.not(serialOf(), serialOf('panel.example'));
   });
 
-  it('gives way to that of the hospital at the next start', (t) => {
+  it("is replaced by the hospital's certificate at the next start", (t) => {
     const plain = parseNode({ version: 1, nodeId: 'a' });
     const folder = makeFolder(t);
     const node = { ...plain, paths: { ...plain.paths, data: folder, config: folder } };

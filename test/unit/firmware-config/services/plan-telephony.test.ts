@@ -12,8 +12,8 @@ const node = (nodeId: string): ReturnType<typeof parseNode> => parseNode({ versi
 const engine = planSipEngine(site, node('a'));
 const calls = planCalls(site, node('a'));
 
-spec('the processes that signal calls', (it) => {
-  it('run as users of their own, without any right over the machine', () => {
+spec('the signalling processes', (it) => {
+  it('run as their own users, without any privileges', () => {
     assert.equal([engine.user, calls.user], ['wardline-sip', 'wardline-calls']);
     for (const { capabilities, realtimePriorityMax } of [engine, calls]) {
       assert.equal(capabilities, []);
@@ -21,7 +21,7 @@ spec('the processes that signal calls', (it) => {
     }
   });
 
-  it('read only what is given to their group', () => {
+  it('read only the files granted to their group', () => {
     const given = ({ prepare }: typeof engine): string[] =>
       prepare.filter(([program]) => program === 'chown').map((words) => words.slice(1).join(' '));
     const files = sipEngineFiles(node('a'));
@@ -36,7 +36,7 @@ spec('the processes that signal calls', (it) => {
     assert.equal([folder?.path, folder?.mode, folder?.group], [files.folder, 0o2750, 'wardline-calls']);
   });
 
-  it('start after what they need, on a node alone too', () => {
+  it('start after their dependencies, also on a node without a partner', () => {
     assert.equal(engine.after, ['redis-own', 'redis-partner']);
     assert.equal(planSipEngine(site, node('d')).after, ['redis-own']);
     const names = planServices(site, node('a')).map(({ name }) => name);
@@ -47,13 +47,13 @@ spec('the processes that signal calls', (it) => {
     assert.equal(planCalls(site, node('d')).after, ['sip-engine', 'rtpengine', 'redis-own']);
   });
 
-  it('call control is told four documents', () => {
+  it('pass four configs to call control', () => {
     const { command } = calls;
     for (const kind of ['site', 'node', 'telephony', 'routing'])
       assert.is(command[command.indexOf(`--${kind}`) + 1], `/etc/wardline/${kind}.json`);
   });
 
-  it('the engine ends at once when it is stopped: its calls go on in the next process', () => {
+  it('stop the engine immediately, because its calls continue in the next process', () => {
     assert.is(engine.stopSignal, 'SIGINT');
   });
 });

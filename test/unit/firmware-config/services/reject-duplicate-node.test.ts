@@ -1,23 +1,25 @@
-/** The question of a machine that comes up, answered by an arping of our own. */
+/** Tests the duplicate node check at boot, with a stub arping. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
 import { parseNode } from '../../../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { refuseTwin } from '../../../../firmware-config/services/reject-duplicate-node.js';
+import { rejectDuplicateNode } from '../../../../firmware-config/services/reject-duplicate-node.js';
 import { vrrpFiles } from '../../../../firmware-config/paths/vrrp-files.js';
 import { assert, spec } from '../../../support/spec.js';
 import { makeFolder } from '../../../support/store/make-folder.js';
 
 const site = parseSite(exampleSite());
 const [OWN, PARTNER, SERVICE] = ['10.77.0.1', '10.77.0.2', '10.77.0.11'] as const;
-/** The partner serves. */
+/** ARP replies while the partner is serving. */
 const SERVED = { '10.77.0.12': '02:00:00:00:00:02' };
-const PARTNERS_CARD = '02:00:00:00:00:02';
-/** Of the loopback, which each machine has. */
-const OWN_CARD = '00:00:00:00:00:00';
-const STRANGERS_CARD = '02:00:00:00:00:09';
-/** Says which card answers for the address that is asked for last, out of a file of the same name; ends as arping does. */
+const PARTNER_MAC = '02:00:00:00:00:02';
+/** The MAC address of the loopback interface, which every machine has. */
+const OWN_MAC = '00:00:00:00:00:00';
+const UNKNOWN_MAC = '02:00:00:00:00:09';
+/**
+ * A stub arping. It prints the MAC address stored in a file named after its last argument, and exits as arping does.
+ */
 const ARPING = `#!/bin/sh
 for address; do :; done
 [ -e "$0.$address" ] || exit 0
@@ -27,11 +29,11 @@ exit 1
 
 type Answers = Readonly<Record<string, string>>;
 
-spec('whether another machine is this node already', (it) => {
-  /** @returns what each start says; empty: it may go on */
+spec('duplicate node check', (it) => {
+  /** @returns The error output of each start. Empty means that keepalived may start. */
   function start(folder: string, ...starts: readonly Answers[]): readonly string[] {
     const node = parseNode({ version: 1, nodeId: 'a', paths: { run: folder } });
-    const [program, ...words] = refuseTwin(site, node);
+    const [program, ...words] = rejectDuplicateNode(site, node);
     mkdirSync(vrrpFiles(node).folder);
     return starts.map((answers, index) => {
       const programs = `${folder}/${String(index)}`;
@@ -48,34 +50,34 @@ spec('whether another machine is this node already', (it) => {
     });
   }
 
-  it('it goes on where nobody answers, and where the partner has its service address', (t) => {
+  it('passes if no host replies, or if the partner holds the service address', (t) => {
     assert.equal(start(makeFolder(t), {}), ['']);
-    assert.equal(start(makeFolder(t), { [PARTNER]: PARTNERS_CARD, [SERVICE]: PARTNERS_CARD }), ['']);
+    assert.equal(start(makeFolder(t), { [PARTNER]: PARTNER_MAC, [SERVICE]: PARTNER_MAC }), ['']);
   });
 
-  it('it goes on where it has answered itself by another card', (t) => {
-    assert.equal(start(makeFolder(t), { [OWN]: OWN_CARD, [SERVICE]: OWN_CARD }), ['']);
+  it('passes if the machine answers itself from another interface', (t) => {
+    assert.equal(start(makeFolder(t), { [OWN]: OWN_MAC, [SERVICE]: OWN_MAC }), ['']);
   });
 
-  it('it is refused where another one has its address, or its service address', (t) => {
-    const [own = ''] = start(makeFolder(t), { [OWN]: STRANGERS_CARD, ...SERVED });
+  it('fails if another host has the node address or the service address', (t) => {
+    const [own = ''] = start(makeFolder(t), { [OWN]: UNKNOWN_MAC, ...SERVED });
     assert.match(own, /another machine is node a, .* 10\.77\.0\.1;/);
-    const answers = { [PARTNER]: PARTNERS_CARD, [SERVICE]: STRANGERS_CARD };
+    const answers = { [PARTNER]: PARTNER_MAC, [SERVICE]: UNKNOWN_MAC };
     const [service = ''] = start(makeFolder(t), answers);
     assert.match(service, /another machine is node a, .* 10\.77\.0\.11;/);
   });
 
-  it('it starts where nobody serves, whoever else is there: somebody has to', (t) => {
-    assert.equal(start(makeFolder(t), { [OWN]: STRANGERS_CARD }), ['']);
-    const [refused, started] = start(makeFolder(t), { [OWN]: STRANGERS_CARD, ...SERVED }, {});
+  it('passes despite a duplicate if no node is serving', (t) => {
+    assert.equal(start(makeFolder(t), { [OWN]: UNKNOWN_MAC }), ['']);
+    const [refused, started] = start(makeFolder(t), { [OWN]: UNKNOWN_MAC, ...SERVED }, {});
     assert.match(refused ?? '', /refused/);
     assert.is(started, '');
   });
 
-  it('what was found out counts until the power goes, whoever dies or comes', (t) => {
-    const [first, second] = start(makeFolder(t), { [OWN]: STRANGERS_CARD, ...SERVED }, SERVED);
+  it('keeps its verdict until the next boot, whichever hosts fail or appear', (t) => {
+    const [first, second] = start(makeFolder(t), { [OWN]: UNKNOWN_MAC, ...SERVED }, SERVED);
     assert.match(first ?? '', /refused/);
     assert.is(first, second);
-    assert.equal(start(makeFolder(t), {}, { [OWN]: STRANGERS_CARD }), ['', '']);
+    assert.equal(start(makeFolder(t), {}, { [OWN]: UNKNOWN_MAC }), ['', '']);
   });
 });

@@ -6,8 +6,8 @@ import { assert, spec } from '../../../support/spec.js';
 
 const plan = planBox('t1', parseSite(exampleSite()));
 
-spec('plan of a box', (it) => {
-  it('every namespace carries the box id and two boxes share none', () => {
+spec('lab site network plan', (it) => {
+  it('puts the box ID in every namespace name, so that two lab sites share none', () => {
     const other = namespacesOf(planBox('t2', parseSite(exampleSite())));
     const names = namespacesOf(plan);
     assert.ok(names.every((name) => name.startsWith('wl-t1-')));
@@ -18,7 +18,7 @@ spec('plan of a box', (it) => {
     assert.is(new Set(names).size, names.length);
   });
 
-  it('nodes and clients stand where the site document puts them', () => {
+  it('places nodes and clients according to the site configuration', () => {
     assert.equal(getSpace(plan, 'a').addresses, ['10.77.0.1/24']);
     assert.is(getSpace(plan, 'd').place, 'dr');
     assert.is(getSpace(plan, 'phones').addresses[0], '10.77.0.100/24');
@@ -28,14 +28,14 @@ spec('plan of a box', (it) => {
     );
   });
 
-  it('two links of one box use different addresses and ports', () => {
+  it('gives two WAN links different addresses and ports', () => {
     const { wans } = planBox('t1', parseSite(exampleSite('two-two-one')));
     assert.is(wans.length, 2);
     assert.is(new Set(wans.flatMap((wan) => Object.values(wan.udpPorts))).size, 8);
     assert.is.not(wans[0]?.nearAddress, wans[1]?.nearAddress);
   });
 
-  it('a node is plugged into the LAN of its own place', () => {
+  it('connects a node to the LAN of its location', () => {
     const [hub, node] = plugIn(plan, getSpace(plan, 'd'));
     assert.is(hub?.namespace, 'wl-t1-hub-dr');
     assert.is(node?.namespace, 'wl-t1-d');
@@ -43,13 +43,13 @@ spec('plan of a box', (it) => {
     assert.equal(setPort(plan, getSpace(plan, 'd'), 'down').lines, ['link set p-d down']);
   });
 
-  it('a LAN is a bridge that forwards from the first frame and routes for its hosts', () => {
+  it('creates a LAN as a bridge that forwards immediately and routes for its hosts', () => {
     const { lines } = createLan(plan.hub);
     assert.ok(lines.some((line) => line.includes('stp_state 0')));
     assert.ok(lines.includes('address add 10.77.0.254/24 dev lan'));
   });
 
-  it('each end of a WAN link gets its address and the way to the other place', () => {
+  it('gives each end of a WAN link an address and a route to the other location', () => {
     const wan = plan.wans[0];
     assert.ok(wan);
     const [near, far] = connectWan(plan, wan);
@@ -57,7 +57,7 @@ spec('plan of a box', (it) => {
     assert.ok(far?.lines.includes('route add default via 10.76.0.1'));
   });
 
-  it('a cut inside a LAN goes by ports, one between places by addresses', () => {
+  it('matches a cut by bridge port within a LAN and by address between locations', () => {
     const text = renderCuts(plan, [
       { from: 'a', to: 'b', only: 'vrrp' },
       { from: 'a', to: 'd' },
@@ -67,7 +67,7 @@ spec('plan of a box', (it) => {
     assert.is(text.match(/ drop$/gm)?.length, 2);
   });
 
-  it('no cuts is a complete input that removes all', () => {
+  it('removes all rules when there are no cuts', () => {
     assert.not.match(renderCuts(plan, []), / drop/);
     assert.match(renderCuts(plan, []), /delete table bridge cuts/);
   });

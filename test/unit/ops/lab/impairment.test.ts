@@ -3,7 +3,7 @@ import { decideDeparture, DEFAULT_IMPAIRMENT, mergeImpairment } from '../../../.
 import { assert, spec } from '../../../support/spec.js';
 
 spec('WAN impairment', (it) => {
-  it('a packet leaves after the delay and within the jitter', (t) => {
+  it('sends a packet after the delay and within the jitter', (t) => {
     const link = { ...DEFAULT_IMPAIRMENT, delayMs: 30, jitterMs: 10 };
     for (let nowMs = 0; nowMs < 1000; nowMs += 10) {
       const departure = decideDeparture(link, 0, nowMs, t.rng) ?? -1;
@@ -11,7 +11,7 @@ spec('WAN impairment', (it) => {
     }
   });
 
-  it('no packet overtakes the one before it', (t) => {
+  it('never reorders packets', (t) => {
     const link = { ...DEFAULT_IMPAIRMENT, jitterMs: 50 };
     let last = 0;
     for (let nowMs = 0; nowMs < 1000; nowMs += 1) {
@@ -21,7 +21,7 @@ spec('WAN impairment', (it) => {
     }
   });
 
-  it('loss is as frequent as asked, and a cut lets nothing pass', () => {
+  it('drops packets at the configured rate, and all packets when cut', () => {
     const rng = seededRng('loss');
     const lossy = { ...DEFAULT_IMPAIRMENT, lossPercent: 10 };
     const lost = Array.from({ length: 10_000 }, () => decideDeparture(lossy, 0, 0, rng)).filter(
@@ -31,7 +31,7 @@ spec('WAN impairment', (it) => {
     assert.is(decideDeparture({ ...DEFAULT_IMPAIRMENT, cut: true }, 0, 0, rng), undefined);
   });
 
-  it('a change keeps what it does not name, and a bad value is refused by name', () => {
+  it('keeps omitted fields in a change and names an invalid field', () => {
     assert.equal(mergeImpairment(DEFAULT_IMPAIRMENT, { delayMs: 30, lossPercent: 2 }), {
       ...DEFAULT_IMPAIRMENT,
       delayMs: 30,

@@ -4,23 +4,23 @@ import { assert, spec } from '../../../support/spec.js';
 
 const trace: BoxTrace = { id: 'x1', owner: 'unknown', namespaces: ['wl-x1-hub'], processCount: 0 };
 
-spec('what is left of a box', (it) => {
-  it('is removed when its owner is dead, whatever else is seen', () => {
+spec('leftovers of a lab site', (it) => {
+  it('are always removed when the owner is dead', () => {
     assert.is(decideLeftover({ ...trace, owner: 'dead', processCount: 3, folderAgeMs: 1 }).isLeftover, true);
   });
 
-  it('is never touched while its owner lives', () => {
+  it('are never touched while the owner is running', () => {
     assert.is(decideLeftover({ ...trace, owner: 'alive', folderAgeMs: 1e9 }).isLeftover, false);
   });
 
-  it('is judged by what runs in it when nobody knows its owner', () => {
+  it('are judged by running processes and age when the owner is unknown', () => {
     assert.is(decideLeftover(trace).isLeftover, true);
     assert.is(decideLeftover({ ...trace, processCount: 1 }).isLeftover, false);
     assert.is(decideLeftover({ ...trace, folderAgeMs: 1000 }).isLeftover, false);
     assert.is(decideLeftover({ ...trace, folderAgeMs: 61_000 }).isLeftover, true);
   });
 
-  it('is found by the names of its namespaces, those of others are not', () => {
+  it('are found by namespace name, ignoring unrelated namespaces', () => {
     const listed = 'wl-x1-a (id: 3)\nwl-x1-hub-dr\nwl-y-b\nwl-NO-a\nother\nxwl-x1-a\n';
     assert.equal(
       [...groupNamespaces(listed)],
@@ -32,8 +32,8 @@ spec('what is left of a box', (it) => {
   });
 });
 
-spec('a new box', (it) => {
-  it('is refused when one of its id is there, or is attached to the same interface', () => {
+spec('claiming a lab site', (it) => {
+  it('fails when the ID or the attached interface is in use', () => {
     const running: BoxTrace = { ...trace, owner: 'alive', attach: 'eth0' };
     checkClaim('x2', 'eth1', [running]);
     checkClaim('x2', undefined, [running]);
@@ -42,17 +42,17 @@ spec('a new box', (it) => {
   });
 });
 
-spec('the box that a command is for', (it) => {
+spec('target lab site of a command', (it) => {
   const ready = (id: string) => ({ id, isReady: true });
   const starting = { id: 'new', isReady: false };
 
-  it('is the only one that takes commands', () => {
+  it('is the named one, or the only one that accepts commands', () => {
     assert.is(chooseBox(undefined, [ready('x1')]), 'x1');
     assert.is(chooseBox(undefined, [starting, ready('x1')]), 'x1');
     assert.is(chooseBox('x2', [ready('x1'), ready('x2')]), 'x2');
   });
 
-  it('has to be named when there are several, and the sentence names them', () => {
+  it('must be unambiguous, running and ready', () => {
     assert.throws(
       () => chooseBox(undefined, [ready('x1'), ready('x2')]),
       /several boxes are running: x1, x2/,

@@ -17,7 +17,7 @@ const SAID = ['STATUS=就绪', 'x'.repeat(4096), 'BARRIER=1'];
 const BLOCKS = Buffer.concat(SAID.map((text) => Buffer.concat([Buffer.from(text)], 4096)));
 
 spec('notify receiver', (it) => {
-  it('datagrams keep their boundaries wherever the blocks are cut', () => {
+  it('preserves datagram boundaries wherever the stream is split', () => {
     for (let at = 0; at <= BLOCKS.length; at += 1) {
       const seen: string[] = [];
       const reader = new BlockReader((text) => seen.push(text));
@@ -26,11 +26,11 @@ spec('notify receiver', (it) => {
     }
   });
 
-  it('a message is read by key, and a line without "=" is passed over', () => {
+  it('parses a message by key and skips lines without "="', () => {
     assert.equal(parseNotifyMessage('READY=1\nrubbish\nSTATUS=a=b\n'), { READY: '1', STATUS: 'a=b' });
   });
 
-  it('what systemd-notify says arrives, and it is told so', async (t) => {
+  it('receives a message from systemd-notify, which exits successfully', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-notify-'));
     t.defer(() => rm(folder, { recursive: true }));
     const seen: NotifyMessage[] = [];

@@ -33,14 +33,14 @@ function inState(name: ServiceStateName): ServiceState {
 }
 
 spec('service-state', (it) => {
-  it('the full matrix of states and events is as drawn', () => {
+  it('follows the diagram for the full matrix of states and events', () => {
     for (const name of NAMES) {
       const reached = EVENTS.map((event) => nextServiceState(inState(name), event, LIMITS, 1000).state.name);
       assert.equal(reached, MATRIX[name], name);
     }
   });
 
-  it('an event that changes nothing has no effect', () => {
+  it('produces no effects for an event that leaves the state unchanged', () => {
     for (const name of NAMES) {
       for (const event of EVENTS) {
         const step = nextServiceState(inState(name), event, LIMITS, 1000);
@@ -51,7 +51,7 @@ spec('service-state', (it) => {
     assert.ok(true);
   });
 
-  it('a crash is reported and healed after the restart delay', () => {
+  it('reports a crash and restarts the process after the restart delay', () => {
     const step = nextServiceState(inState('Up'), { type: 'exited', how: 'exit status 1' }, LIMITS, 1000);
     assert.is(step.state.lastEnd, 'exit status 1');
     assert.equal(step.effects, [
@@ -63,7 +63,7 @@ spec('service-state', (it) => {
     assert.equal(again.effects, [{ type: 'spawn' }]);
   });
 
-  it('a process that ends too often within the window rests for as long, and one that ends rarely does not', () => {
+  it('suspends restarts for one window after frequent exits, but not after rare ones', () => {
     const endAt = (state: ServiceState, nowMs: number): ServiceState =>
       nextServiceState({ ...state, name: 'Up' }, { type: 'exited', how: 'x' }, LIMITS, nowMs).state;
     const often = [1000, 2000, 3000].reduce(endAt, inState('Up'));
@@ -82,7 +82,7 @@ spec('service-state', (it) => {
     assert.is(rarely.name, 'Waiting');
   });
 
-  it('an overdue process is ended, and its end then counts as a crash', () => {
+  it('kills an overdue process and counts its exit as a crash', () => {
     const step = nextServiceState(inState('Starting'), { type: 'overdue', how: 'no READY=1' }, LIMITS, 1000);
     assert.equal(step.effects, [{ type: 'report', what: 'overdue' }, { type: 'abort' }]);
     const ended = nextServiceState(step.state, { type: 'exited', how: 'signal SIGABRT' }, LIMITS, 1001);

@@ -47,8 +47,8 @@ function row(text: string, label: string): string {
   return found?.trim().slice(label.length).trim() ?? `no row ${label}`;
 }
 
-spec('the status table', (it) => {
-  it('shows each node in a column of its own', () => {
+spec('status table', (it) => {
+  it('shows one column per node', () => {
     const text = renderStatus(statusOf([node('a', { inspection }), node('b', { power: 'off' })]));
     assert.match(row(text, 'power'), /^on +off$/);
     assert.is(row(text, 'holds'), '10.77.0.11');
@@ -61,7 +61,7 @@ spec('the status table', (it) => {
     assert.match(text, /wan to dr: 15 ms one way, 2 % loss/);
   });
 
-  it('says that a part does not answer, and leaves out what a node does not have', () => {
+  it('marks components that do not respond and those that a node does not have', () => {
     const services = [
       { ...up('redis-own'), isFrozen: true },
       { ...up('rqlited'), restarts: 2 },
@@ -76,7 +76,7 @@ spec('the status table', (it) => {
     assert.match(text, /durable state has no leader/);
   });
 
-  it('has a column without content for a node that does not answer at all', () => {
+  it('leaves the column empty for a node that does not respond', () => {
     const text = renderStatus(
       statusOf([node('a', { power: 'no answer' }), node('b', { power: 'starting' })]),
     );
@@ -84,7 +84,7 @@ spec('the status table', (it) => {
     assert.is(row(text, 'raft'), '');
   });
 
-  it('lists what has been done to the network', () => {
+  it('lists the injected network faults', () => {
     const network = {
       cuts: [{ from: 'a', to: 'b', only: 'vrrp' as const }],
       unplugged: ['b'],
@@ -94,7 +94,7 @@ spec('the status table', (it) => {
     assert.match(row(text, 'power'), /^on +on, unplugged$/);
   });
 
-  it('is aligned and never wider than a terminal, with five nodes and long words', () => {
+  it('stays aligned and within the terminal width with five nodes and long values', () => {
     const long = { ...inspection, services: [{ ...up('redis-own'), restarts: 123_456_789 }] };
     const five = ['a', 'b', 'd', 'e', 'w'].map((id) => node(id, { inspection: long }));
     const lines = renderStatus(statusOf(five)).split('\n');

@@ -1,22 +1,22 @@
 import { holdMusic, RATE } from '../../../../ops/prompts/melody.js';
-import { SPOKEN_MINUTES, SPOKEN_PLACES } from '../../../../firmware-config/defaults/spoken-numbers.js';
+import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../../../firmware-config/defaults/spoken-numbers.js';
 import { allPrompts, chineseNumber } from '../../../../ops/prompts/prompt-catalogue.js';
 import { readWav, WAV_RATE, wavLengthMs, writeWav } from '../../../../ops/prompts/wav.js';
 import { writePcmWav } from '../../../support/pcm-wav.js';
 import { assert, spec } from '../../../support/spec.js';
 
 spec('prompts', (it) => {
-  it('are there in both languages, with every place in a queue', () => {
+  it('exist in both languages for every queue position and waiting time', () => {
     const prompts = allPrompts();
     for (const [id, { zh, en }] of Object.entries(prompts)) {
       assert.match(zh, /[\u4e00-\u9fff]/, id);
       assert.ok(en.length > 0, id);
     }
-    assert.ok(`number-${String(SPOKEN_PLACES)}` in prompts);
+    assert.ok(`number-${String(SPOKEN_POSITIONS)}` in prompts);
     for (const minutes of SPOKEN_MINUTES) assert.ok(`wait-${String(minutes)}` in prompts);
   });
 
-  it('count as people do', () => {
+  it('use spoken Chinese numerals', () => {
     assert.equal([1, 10, 11, 20, 35, 99].map(chineseNumber), [
       '一',
       '十',
@@ -27,17 +27,17 @@ spec('prompts', (it) => {
     ]);
   });
 
-  it('have music between them that begins where it ends', () => {
+  it('include music on hold that loops without a click', () => {
     const samples = holdMusic();
     assert.ok(samples.length > 10 * RATE);
     assert.ok(Math.abs(samples[0] ?? 0) < 300 && Math.abs(samples.at(-1) ?? 0) < 300, 'no click');
     assert.ok(
       samples.some((value) => Math.abs(value) > 5000),
-      'it is heard',
+      'the music is audible',
     );
   });
 
-  it('may be recordings of a person, if the relay can play them', () => {
+  it('can be voice recordings in a format that rtpengine can play', () => {
     const tone = Int16Array.from({ length: WAV_RATE }, (_, at) => Math.round(8000 * Math.sin(at / 5)));
     const good = writePcmWav(tone);
     const played = writeWav(readWav(good));
@@ -45,9 +45,9 @@ spec('prompts', (it) => {
     const heard = readWav(played);
     assert.ok(
       heard.every((value, at) => Math.abs(value - (tone[at] ?? 0)) <= 256),
-      'it sounds the same',
+      'the audio is preserved',
     );
-    assert.equal(writeWav(heard), played, 'and the same again when it is downloaded and given back');
+    assert.equal(writeWav(heard), played, 'a downloaded and re-uploaded file is unchanged');
     const change = (at: number, value: number): Buffer => {
       const file = Buffer.from(good);
       file.writeUInt16LE(value, at);

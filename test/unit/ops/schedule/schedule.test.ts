@@ -3,14 +3,14 @@ import { openLog } from '../../../../cluster/base/log.js';
 import { callRecordsTask } from '../../../../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../../../../ops/schedule/schedule.js';
 import { testCallsTask, type DueTest } from '../../../../ops/schedule/test-calls-task.js';
-import { whoRuns } from '../../../../ops/schedule/choose-runner.js';
+import { findTaskRunner } from '../../../../ops/schedule/choose-runner.js';
 import { assert, spec } from '../../../support/spec.js';
 import { waitFor } from '../../../support/wait.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 
-spec('who does what is done once', (it) => {
-  it('is the holder of the first address, or of the next one when nobody holds that', () => {
+spec('node that runs singleton tasks', (it) => {
+  it('is the holder of the first service address that has one', () => {
     const cases: readonly (readonly [Readonly<Record<string, string | null>>, string | undefined])[] = [
       [{ a: 'a', b: 'b', d: 'd' }, 'a'],
       [{ b: 'b', a: 'b', d: 'd' }, 'b'],
@@ -22,13 +22,13 @@ spec('who does what is done once', (it) => {
     ];
     for (const [held, runs] of cases) {
       const addresses = Object.entries(held).map(([home, holder]) => ({ home, holder }));
-      assert.is(whoRuns(addresses), runs, JSON.stringify(held));
+      assert.is(findTaskRunner(addresses), runs, JSON.stringify(held));
     }
   });
 });
 
-spec('a schedule', { deadlineMs: 20_000 }, (it) => {
-  it('does what is due where it is its turn, goes on after a failure, and stops', async (t) => {
+spec('schedule', { deadlineMs: 20_000 }, (it) => {
+  it("runs only this node's tasks and continues after a failure", async (t) => {
     const done: string[] = [];
     const task = (name: string, isOurs: boolean, fails = false): Task => ({
       name,
@@ -48,13 +48,13 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
       running.stop();
     });
     const count = (name: string): number => done.filter((one) => one === name).length;
-    await waitFor('both have run twice', () => count('ours') >= 2 && count('ill') >= 2, {
+    await waitFor('both tasks have run twice', () => count('ours') >= 2 && count('ill') >= 2, {
       deadlineMs: 10_000,
     });
     assert.is(count('theirs'), 0);
   });
 
-  it('goes on when the clock on the wall is set back', async (t) => {
+  it('continues when the wall clock is set back', async (t) => {
     const [RealDate, clock] = [Date, new FakeClock()];
     t.defer(() => {
       globalThis.Date = RealDate;
@@ -70,7 +70,7 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
     t.defer(() => {
       running.stop();
     });
-    await waitFor('it has run', () => runs > 0, { deadlineMs: 10_000 });
+    await waitFor('the task has run', () => runs > 0, { deadlineMs: 10_000 });
     const byMs = -8 * 3_600_000;
     globalThis.Date = class extends RealDate {
       constructor(...words: [] | [number]) {
@@ -84,10 +84,10 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
     clock.jumpWall(byMs);
     const before = runs;
     await clock.advance(10_000);
-    await waitFor('it runs again', () => runs > before, { deadlineMs: 10_000 });
+    await waitFor('the task runs again', () => runs > before, { deadlineMs: 10_000 });
   });
 
-  it('refuses a time that is none', () => {
+  it('rejects an invalid cron expression', () => {
     const wrong = {
       name: 'wrong',
       expression: 'now and then',
@@ -98,10 +98,10 @@ spec('a schedule', { deadlineMs: 20_000 }, (it) => {
   });
 });
 
-spec('the task of the call records', (it) => {
+spec('CDR maintenance task', (it) => {
   const DAY_MS = 24 * 3_600_000;
 
-  /** @returns how long before now the calls began that were closed, and those that were deleted, in days */
+  /** Runs the task once and returns its cutoffs for closing and for deleting CDRs, in days before now. */
   async function night(batches: number, turns = Infinity): Promise<readonly [number[], number[]]> {
     const clock = new FakeClock();
     const nowWallMs = clock.wallMs();
@@ -111,8 +111,8 @@ spec('the task of the call records', (it) => {
       clock,
       isOurs: () => deleted.length < turns,
       records: {
-        closeForgotten: async (beforeWallMs) => void closed.push((nowWallMs - beforeWallMs) / DAY_MS),
-        forgetRevocations: () => Promise.resolve(),
+        closeAbandoned: async (beforeWallMs) => void closed.push((nowWallMs - beforeWallMs) / DAY_MS),
+        deleteRevocations: () => Promise.resolve(),
         deleteOld: async (beforeWallMs) => deleted.push((nowWallMs - beforeWallMs) / DAY_MS) < batches,
       },
     }).run();
@@ -121,20 +121,20 @@ spec('the task of the call records', (it) => {
     return [closed, deleted];
   }
 
-  it('ends what no call can last for, and deletes what is older than the site keeps it', async () => {
+  it('closes CDRs older than the longest call and deletes those past the retention period', async () => {
     const [closed, deleted] = await night(3);
     assert.is(closed.length, 1);
     assert.ok((closed[0] ?? 0) > 1);
     assert.equal(deleted, [732, 732, 732]);
   });
 
-  it('deletes so much in a night and no more, and nothing when the turn has gone to the partner', async () => {
+  it('limits the batches per night and stops when the partner becomes responsible', async () => {
     assert.is((await night(Infinity))[1].length, 100);
     assert.is((await night(Infinity, 2))[1].length, 2);
   });
 });
 
-spec('the task of the test calls', (it) => {
+spec('test call task', (it) => {
   const asked: string[] = [];
   const task = (tests: readonly DueTest[], isOn = true, isOurs = true): Task => {
     asked.length = 0;
@@ -151,12 +151,12 @@ spec('the task of the test calls', (it) => {
   };
   const due = (trunkId: string, dueWallMs: number): DueTest => ({ number: '+1', trunkId, dueWallMs });
 
-  it('makes those that are due, and goes on when one cannot be made', async () => {
+  it('places the due calls and continues when one fails', async () => {
     await task([due('ill', 0), due('main', 1_029_000), due('later', 1_031_000)]).run();
     assert.equal(asked, ['+1 ill', '+1 main']);
   });
 
-  it('makes none when they are switched off, or when the turn has gone to the partner meanwhile', async () => {
+  it('places no calls when they are disabled or the partner has become responsible', async () => {
     await task([due('main', 0)], false).run();
     assert.equal(asked, []);
     await task([due('main', 0)], true, false).run();

@@ -40,8 +40,8 @@ async function build(folder: string, fake: FakeRun = createFakeRun()): Promise<s
   }
 }
 
-spec('a build', (it) => {
-  it('is due at first, and not again until something changes', async (t) => {
+spec('build', (it) => {
+  it('is due initially, and then only after a change', async (t) => {
     const folder = await makeRepository(t);
     await mkdir(join(folder, 'dist'));
     assert.ok(planBuild(folder).isDue);
@@ -66,7 +66,7 @@ spec('a build', (it) => {
     assert.ok(planBuild(folder).isDue, 'a deleted source');
   });
 
-  it('is not due because of a file that is no source', async (t) => {
+  it('is not due after a change to a non-source file', async (t) => {
     const folder = await makeRepository(t);
     await mkdir(join(folder, 'dist'));
     await build(folder);
@@ -74,7 +74,7 @@ spec('a build', (it) => {
     assert.not.ok(planBuild(folder).isDue);
   });
 
-  it('that fails shows what the compiler said and stays due', async (t) => {
+  it('shows the compiler output and stays due after a failure', async (t) => {
     const folder = await makeRepository(t);
     await mkdir(join(folder, 'dist'));
     await build(folder);
@@ -85,8 +85,8 @@ spec('a build', (it) => {
   });
 });
 
-spec('a change that is taken back after a build failed', (it) => {
-  it('leaves the build due: what is in dist is of neither', async (t) => {
+spec('reverting a change after a failed build', (it) => {
+  it('leaves the build due, because dist matches neither version', async (t) => {
     const folder = await makeRepository(t);
     const source = join(folder, 'ops/a.ts');
     await mkdir(join(folder, 'dist'));
@@ -104,8 +104,8 @@ spec('a change that is taken back after a build failed', (it) => {
   });
 });
 
-spec('the output of earlier builds', (it) => {
-  it('is removed where the source is gone, and kept where it is not', () => {
+spec('output of earlier builds', (it) => {
+  it('is removed only where the source is gone', () => {
     const outputs = [
       'ops/a.js',
       'ops/a.js.map',
@@ -128,7 +128,7 @@ spec('the output of earlier builds', (it) => {
     assert.is(outputOf('ops/a.d.mts'), undefined);
   });
 
-  it('is written anew as a whole when a part of it was deleted', async (t) => {
+  it('is fully rebuilt when part of it was deleted', async (t) => {
     const folder = await makeRepository(t);
     await write(folder, 'dist/.tsbuildinfo');
     await write(folder, 'dist/ops/a.js');
@@ -139,7 +139,7 @@ spec('the output of earlier builds', (it) => {
     assert.not.ok(existsSync(join(folder, 'dist/.tsbuildinfo')));
   });
 
-  it('stays when others import it out of a part that has a build of its own', async (t) => {
+  it('is kept for imported files of a separately built folder', async (t) => {
     const folder = await makeRepository(t);
     await write(folder, 'pages/texts.ts');
     for (const path of [
@@ -155,7 +155,7 @@ spec('the output of earlier builds', (it) => {
     assert.not.ok(existsSync(join(folder, 'dist/pages/gone.js')));
   });
 
-  it('of a deleted test is gone before the compiler runs', async (t) => {
+  it('is removed for a deleted test before the compiler runs', async (t) => {
     const folder = await makeRepository(t);
     await write(folder, 'dist/test/unit/gone.test.js', 'x');
     await build(folder);
@@ -164,8 +164,8 @@ spec('the output of earlier builds', (it) => {
   });
 });
 
-spec('the fingerprint of the sources', (it) => {
-  it('does not depend on the order in which the disk lists them, but on each size and time', () => {
+spec('source fingerprint', (it) => {
+  it("depends on each file's size and time but not on the listing order", () => {
     const [a, b] = [
       { path: 'a.ts', size: 1, mtimeMs: 5 },
       { path: 'b.ts', size: 2, mtimeMs: 6 },

@@ -21,7 +21,7 @@ function explain(output: string): string {
 }
 
 spec('Debian packages', (it) => {
-  it('are missing unless dpkg calls them installed', () => {
+  it('count as missing unless dpkg reports them as installed', () => {
     const listing = 'sox installed\nsocat config-files\nredis-server half-configured\n';
     assert.equal(missingPackages(listing, ['sox', 'socat', 'redis-server', 'keepalived']), [
       'socat',
@@ -30,18 +30,18 @@ spec('Debian packages', (it) => {
     ]);
   });
 
-  it('are looked up in one call, whose exit status does not matter', async () => {
+  it('are queried in one call, whose exit status is ignored', async () => {
     const { run, commands } = createFakeRun(() => ({ code: 1, output: 'sox installed\n' }));
     assert.equal(await findMissingPackages(run, ['sox', 'socat']), ['socat']);
     assert.is(commands.length, 1);
   });
 
-  it('for tests only are not asked for by a start', () => {
+  it('do not include the test-only packages for a start', () => {
     assert.not.ok(wantedPackages({ isTest: false }).includes('sip-tester'));
     assert.ok(wantedPackages({ isTest: true }).includes('sip-tester'));
   });
 
-  it('are installed without recommendations and without removing anything', async () => {
+  it('are installed without recommended packages and without removing anything', async () => {
     const { run, commands } = createFakeRun();
     await installDebianPackages({ run, missing: ['sox', 'socat'], logPath: LOG, services: NO_POLICY });
     assert.is(commands.length, 2);
@@ -49,20 +49,20 @@ spec('Debian packages', (it) => {
     assert.match(commands[1] ?? '', /--no-install-recommends --no-remove .* install sox socat$/);
   });
 
-  it('are not left in pieces by a Ctrl-C, which only the download of lists obeys at once', async () => {
+  it('finish installing after Ctrl-C, which interrupts only the list update', async () => {
     const { run, commands, uncut } = createFakeRun();
     await installDebianPackages({ run, missing: ['redis-server'], logPath: LOG, services: NO_POLICY });
     assert.equal(uncut, commands.slice(1));
     assert.match(commands[0] ?? '', / update$/);
   });
 
-  it('are installed from the lists that are there when no new ones can be had', async () => {
+  it('are installed from cached lists when the update fails', async () => {
     const { run, commands } = createFakeRun((command) => ({ code: command.endsWith(' update') ? 100 : 0 }));
     await installDebianPackages({ run, missing: ['sox'], logPath: LOG, services: NO_POLICY });
     assert.match(commands[1] ?? '', / install sox$/);
   });
 
-  it('that cannot be installed end in a sentence that the output of both calls decides', async () => {
+  it('produce an error based on the output of both update and install', async () => {
     const { run } = createFakeRun((command) =>
       command.endsWith(' update')
         ? { output: "W: Failed to fetch x  Temporary failure resolving 'x'" }
@@ -73,7 +73,7 @@ spec('Debian packages', (it) => {
   });
 });
 
-spec('a failure of apt', (it) => {
+spec('apt failure', (it) => {
   const cases: readonly (readonly [name: string, output: string, sentence: RegExp])[] = [
     [
       'an unreachable source',
@@ -96,7 +96,7 @@ spec('a failure of apt', (it) => {
     ['anything else', 'E: Sub-process returned an error code', /could not install sox and socat: put right/],
   ];
   for (const [name, output, sentence] of cases) {
-    it(`from ${name} is one sentence that says what to do and where the log is`, () => {
+    it(`explains ${name} in one sentence with the fix and the log path`, () => {
       const told = explain(output);
       assert.match(told, sentence);
       assert.ok(told.endsWith(`(log: ${LOG}).`));

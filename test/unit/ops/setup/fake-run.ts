@@ -1,10 +1,10 @@
-/** A runner that runs nothing: notes what it was asked, and answers as told. */
+/** A fake runner that records commands and returns scripted results. */
 import type { Run } from '../../../../ops/setup/runner.mjs';
 
 export interface FakeRun {
   readonly run: Run;
   readonly commands: string[];
-  /** Those that a Ctrl-C would not cut short. */
+  /** The commands that Ctrl-C would not interrupt. */
   readonly uncut: string[];
 }
 

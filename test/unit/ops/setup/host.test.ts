@@ -5,12 +5,12 @@ import { assert, spec } from '../../../support/spec.js';
 import {
   findClosedFolder,
   findHostProblem,
-  findRoomProblem,
+  findResourceProblem,
   FIRST_INSTALL_BYTES,
   MEMORY_BYTES,
   parseAvailableMemory,
   parseCapabilities,
-  readRoom,
+  readResources,
   WARM_START_BYTES,
 } from '../../../../ops/setup/host.mjs';
 
@@ -29,17 +29,17 @@ function problemWith(facts: Partial<typeof GOOD>, command = START): string {
   return findHostProblem({ ...GOOD, ...facts }, command) ?? 'no problem';
 }
 
-spec('the machine', (it) => {
-  it('is accepted when it is Debian, has Node 20.19 and we are root', () => {
+spec('host check', (it) => {
+  it('accepts Debian with Node 20.19 as root', () => {
     assert.is(problemWith({}), 'no problem');
   });
 
-  it('is refused without apt-get and when it is not Linux', () => {
+  it('rejects a host without apt-get or Linux', () => {
     assert.match(problemWith({ hasApt: false }), /no apt-get: use a Debian 12 machine/);
     assert.match(problemWith({ platform: 'darwin' }), /use a Debian 12 machine/);
   });
 
-  it('is refused with a Node that our bundler refuses, whose version the sentence names', () => {
+  it('rejects a Node version that the bundler does not support, and names it', () => {
     for (const nodeVersion of ['9.99.0', '18.20.4', '20.18.3', '21.7.3', '22.11.0']) {
       assert.match(problemWith({ nodeVersion }), new RegExp(`this is Node ${nodeVersion}: install`));
     }
@@ -48,18 +48,18 @@ spec('the machine', (it) => {
     }
   });
 
-  it('is refused to people who are not root', () => {
+  it('rejects a user other than root', () => {
     assert.match(problemWith({ uid: 1000 }), /as root/);
   });
 
-  it('is refused to a root who may not make namespaces, except for the tests and for a running box', () => {
+  it('rejects root without namespace capabilities, except for tests and lab commands', () => {
     const capabilities = WITHOUT_SYS_ADMIN;
     assert.match(problemWith({ capabilities }), /--privileged/);
     assert.is(problemWith({ capabilities }, { name: 'test', startsBox: true }), 'no problem');
     assert.is(problemWith({ capabilities }, { name: 'lab', startsBox: false }), 'no problem');
   });
 
-  it('is refused for a box when the services could not read their programs, as in the home of root', async (t) => {
+  it("rejects a start from a folder that services cannot enter, such as root's home", async (t) => {
     const closedFolder = '/root';
     assert.match(problemWith({ closedFolder }), /\/root is closed to them: clone into another folder/);
     assert.is(problemWith({ closedFolder }, { name: 'test', startsBox: true }), 'no problem');
@@ -71,13 +71,13 @@ spec('the machine', (it) => {
     assert.is.not(findClosedFolder(join(folder, 'project')), folder);
   });
 
-  it('tells its capabilities as the kernel writes them', () => {
+  it("parses the capabilities in the kernel's format", () => {
     assert.is(parseCapabilities('CapPrm:\t0\nCapEff:\t000001ffffdfffff\nCapBnd:\tff\n'), WITHOUT_SYS_ADMIN);
     assert.is(parseCapabilities('nothing of the kind'), 0n);
   });
 });
 
-spec('the room on the machine', (it) => {
+spec('disk and memory check', (it) => {
   const room = {
     freeBytes: FIRST_INSTALL_BYTES,
     freeAt: '/srv',
@@ -85,34 +85,43 @@ spec('the room on the machine', (it) => {
     isFirstInstall: true,
   };
 
-  it('is enough at exactly the limits', () => {
-    assert.is(findRoomProblem(room), undefined);
-    assert.is(findRoomProblem({ ...room, freeBytes: WARM_START_BYTES, isFirstInstall: false }), undefined);
+  it('passes at exactly the limits', () => {
+    assert.is(findResourceProblem(room), undefined);
+    assert.is(
+      findResourceProblem({ ...room, freeBytes: WARM_START_BYTES, isFirstInstall: false }),
+      undefined,
+    );
   });
 
-  it('is too little for a first installation where a warm start would do', () => {
+  it('needs more disk for a first installation than for a warm start', () => {
     const freeBytes = FIRST_INSTALL_BYTES - 1;
     assert.match(
-      findRoomProblem({ ...room, freeBytes }) ?? '',
+      findResourceProblem({ ...room, freeBytes }) ?? '',
       /disk of \/srv has 1999 MB left and a first installation/,
     );
-    assert.is(findRoomProblem({ ...room, freeBytes, isFirstInstall: false }), undefined);
+    assert.is(findResourceProblem({ ...room, freeBytes, isFirstInstall: false }), undefined);
   });
 
-  it('is too little for a start below 300 MB of disk, and below 1000 MB of memory', () => {
+  it('fails below 300 MB of disk or 1000 MB of memory', () => {
     const warm = { ...room, isFirstInstall: false };
-    assert.match(findRoomProblem({ ...warm, freeBytes: WARM_START_BYTES - 1 }) ?? '', /a start needs 300 MB/);
-    assert.match(findRoomProblem({ ...warm, memoryBytes: MEMORY_BYTES - 1 }) ?? '', /999 MB of memory left/);
+    assert.match(
+      findResourceProblem({ ...warm, freeBytes: WARM_START_BYTES - 1 }) ?? '',
+      /a start needs 300 MB/,
+    );
+    assert.match(
+      findResourceProblem({ ...warm, memoryBytes: MEMORY_BYTES - 1 }) ?? '',
+      /999 MB of memory left/,
+    );
   });
 
-  it('is measured on the disk with the least of it', () => {
-    const [proc, root] = [readRoom(['/', '/proc']), readRoom(['/'])];
+  it('measures the disk with the least free space', () => {
+    const [proc, root] = [readResources(['/', '/proc']), readResources(['/'])];
     assert.is(proc.freeAt, '/proc');
     assert.is(proc.freeBytes, 0);
     assert.ok(root.freeBytes > 0 && root.memoryBytes > 0);
   });
 
-  it('counts memory that can be had, and does not refuse when the kernel does not say', () => {
+  it('uses the available memory, and passes if the kernel does not report it', () => {
     assert.is(parseAvailableMemory('MemTotal: 9 kB\nMemAvailable:    1024 kB\n'), 1024 * 1024);
     assert.is(parseAvailableMemory(''), Infinity);
   });

@@ -39,11 +39,11 @@ async function makeRepository(t: Pick<TestContext, 'defer'>): Promise<string> {
 }
 
 spec('npm packages', (it) => {
-  it('are installed when npm recorded what the lockfile says, without those of other platforms', () => {
+  it("count as installed when npm's record matches the lockfile, ignoring other platforms", () => {
     assert.ok(isInstalled(LOCK, { packages: { ...fastify, ...typescript } }));
   });
 
-  it('are not when one is missing, of another version, or no longer asked for', () => {
+  it('do not count as installed when one is missing, outdated or extraneous', () => {
     assert.not.ok(isInstalled(LOCK, { packages: fastify }));
     assert.not.ok(
       isInstalled(LOCK, { packages: { ...fastify, 'node_modules/typescript': { version: '5.9.2' } } }),
@@ -55,20 +55,20 @@ spec('npm packages', (it) => {
     );
   });
 
-  it('are missing by name when their folders are', async (t) => {
+  it('are reported by name when their folders are missing', async (t) => {
     const folder = await makeRepository(t);
     await rm(join(folder, 'node_modules/typescript'), { recursive: true });
     assert.equal(findMissingNpmPackages(folder), ['typescript']);
   });
 
-  it('that somebody installed by hand from the same lockfile are not installed again', async (t) => {
+  it('are not reinstalled after a manual installation from the same lockfile', async (t) => {
     const folder = await makeRepository(t);
     assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript']);
     await write(folder, 'node_modules/.package-lock.json', { packages: { ...fastify, ...typescript } });
     assert.equal(findMissingNpmPackages(folder), []);
   });
 
-  it('are installed again when the lockfile has changed since', async (t) => {
+  it('are reinstalled when the lockfile has changed', async (t) => {
     const folder = await makeRepository(t);
     await installNpmPackages({ run: createFakeRun().run, folder, missing: ['fastify'], logPath: 'log' });
     assert.equal(findMissingNpmPackages(folder), []);
@@ -76,7 +76,7 @@ spec('npm packages', (it) => {
     assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript']);
   });
 
-  it('of an installation that failed do not count as installed', async (t) => {
+  it('do not count as installed after a failed installation', async (t) => {
     const folder = await makeRepository(t);
     await installNpmPackages({ run: createFakeRun().run, folder, missing: [], logPath: 'log' });
     const { run } = createFakeRun(() => ({ code: 1, output: 'npm error code ENOTFOUND' }));
@@ -85,7 +85,7 @@ spec('npm packages', (it) => {
     assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript']);
   });
 
-  it('of this repository are all there and match its lockfile', async () => {
+  it('match the lockfile in this repository', async () => {
     const [lock, record] = await Promise.all(
       ['package-lock.json', 'node_modules/.package-lock.json'].map((path) => readFile(path, 'utf8')),
     );
@@ -93,7 +93,7 @@ spec('npm packages', (it) => {
   });
 });
 
-spec('a failure of npm', (it) => {
+spec('npm failure', (it) => {
   const cases: readonly (readonly [name: string, output: string, sentence: RegExp])[] = [
     ['a closed port', 'npm error code ECONNREFUSED', /are missing \(fastify\) .* offline mirror/],
     ['no name service', 'npm error errno EAI_AGAIN', /cannot be reached/],
@@ -112,7 +112,7 @@ spec('a failure of npm', (it) => {
     ['anything else', 'npm error code ELIFECYCLE', /could not install fastify: put right/],
   ];
   for (const [name, output, sentence] of cases) {
-    it(`from ${name} is one sentence that says what to do and where the log is`, () => {
+    it(`explains ${name} in one sentence with the fix and the log path`, () => {
       const told = explainNpmFailure(output, ['fastify'], 'npm.log');
       assert.match(told, sentence);
       assert.ok(told.endsWith('(log: npm.log).'));

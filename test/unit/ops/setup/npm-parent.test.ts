@@ -9,8 +9,8 @@ function processes(table: Readonly<Record<number, readonly [parent: number, titl
   };
 }
 
-spec('the npm that started the set-up', (it) => {
-  it('is found behind the shell that it uses', () => {
+spec('parent npm process', (it) => {
+  it('is found through an intermediate shell', () => {
     const found = findNpm(
       processes({ 30: [20, 'node'], 20: [10, 'sh\0-c'], 10: [5, 'npm start'], 5: [1, 'bash'] }),
       30,
@@ -18,11 +18,11 @@ spec('the npm that started the set-up', (it) => {
     assert.equal(found, { child: 20, npm: 10 });
   });
 
-  it('is found as the parent itself', () => {
+  it('is found as the direct parent', () => {
     assert.equal(findNpm(processes({ 30: [10, 'node'], 10: [5, 'npm test'] }), 30), { child: 30, npm: 10 });
   });
 
-  it('is not there when the set-up was started by hand, however its shell was started', () => {
+  it('is not found when the set-up was started manually, even if npm is a distant ancestor', () => {
     const table = {
       30: [20, 'node'],
       20: [10, 'bash'],
@@ -33,7 +33,7 @@ spec('the npm that started the set-up', (it) => {
     assert.is(findNpm(processes(table), 30), undefined);
   });
 
-  it('is not there when it died before we looked', () => {
+  it('is not found when it exited before the check', () => {
     assert.is(findNpm(processes({ 30: [1, 'node'] }), 30), undefined);
   });
 });

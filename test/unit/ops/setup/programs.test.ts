@@ -13,8 +13,8 @@ async function makeRepository(t: Pick<TestContext, 'defer'>): Promise<string> {
   return folder;
 }
 
-spec('the programs of a node', (it) => {
-  it('are bundled when a source or the configuration has changed, and not again', async (t) => {
+spec('node programs', (it) => {
+  it('are bundled only when a source or the configuration has changed', async (t) => {
     const folder = await makeRepository(t);
     const { run } = createFakeRun();
     const make = (built: string): Promise<boolean> => makePrograms({ run, folder, built, logPath: 'log' });
@@ -25,7 +25,7 @@ spec('the programs of a node', (it) => {
     assert.ok(await make('two'));
   });
 
-  it('are due again after a failure, which names its log', async (t) => {
+  it('are bundled again after a failure, whose error names the log', async (t) => {
     const folder = await makeRepository(t);
     const make = (code: number): Promise<boolean> =>
       makePrograms({ run: createFakeRun(() => ({ code })).run, folder, built: 'one', logPath: 'log' });

@@ -4,7 +4,7 @@ import {
   packagesOfPolicy,
   planQuietCommands,
   policyText,
-  whosePolicy,
+  classifyPolicy,
   withoutServiceStarts,
   type ServiceHost,
 } from '../../../../ops/setup/quiet-services.mjs';
@@ -32,7 +32,7 @@ function fakeHost(policy?: string, hasSystemd = false): FakeHost {
 }
 
 spec('daemons of newly installed packages', (it) => {
-  it('cannot start while packages are installed, and may again afterwards', async () => {
+  it('cannot start during the installation, and the policy is removed afterwards', async () => {
     const services = fakeHost();
     let during: string | undefined;
     await withoutServiceStarts({ run: createFakeRun().run, services, packages: ['sox'] }, () => {
@@ -43,7 +43,7 @@ spec('daemons of newly installed packages', (it) => {
     assert.is(services.policy, undefined);
   });
 
-  it('are disabled and may start again also when the installation fails', async () => {
+  it('are disabled, and the policy is removed, even if the installation fails', async () => {
     const services = fakeHost();
     const { run, commands } = createFakeRun();
     const failing = withoutServiceStarts({ run, services, packages: ['keepalived'] }, () =>
@@ -54,7 +54,7 @@ spec('daemons of newly installed packages', (it) => {
     assert.equal(commands, ['update-rc.d keepalived disable']);
   });
 
-  it('are ruled by the policy that is there already, which is left as it is', async () => {
+  it('follow an existing policy, which is left unchanged', async () => {
     const services = fakeHost(FOREIGN);
     await withoutServiceStarts({ run: createFakeRun().run, services, packages: ['redis-server'] }, () => {
       assert.is(services.policy, FOREIGN);
@@ -63,14 +63,14 @@ spec('daemons of newly installed packages', (it) => {
     assert.is(services.policy, FOREIGN);
   });
 
-  it('are stopped and disabled through systemd where it is the init', () => {
+  it('are stopped and disabled through systemd when it is the init', () => {
     assert.equal(
       planQuietCommands({ packages: ['sox', 'redis-server'], hasSystemd: true, isPolicyForeign: false }),
       [['systemctl', 'disable', '--now', 'redis-server.service']],
     );
   });
 
-  it('are stopped as well where a foreign policy may have let them start', () => {
+  it('are also stopped when a foreign policy may have let them start', () => {
     assert.equal(
       planQuietCommands({ packages: ['redis-server'], hasSystemd: false, isPolicyForeign: true }),
       [
@@ -80,21 +80,21 @@ spec('daemons of newly installed packages', (it) => {
     );
   });
 
-  it('are left alone when their package was there before: somebody may be using them', () => {
+  it('do not include previously installed daemons, which may be in use', () => {
     assert.equal(planQuietCommands({ packages: ['sox'], hasSystemd: true, isPolicyForeign: true }), []);
   });
 });
 
-spec('a policy for daemons', (it) => {
-  it('is known as ours by its text, and says what was being installed', () => {
+spec('daemon start policy', (it) => {
+  it('is recognised by its marker and records the packages being installed', () => {
     const text = policyText(['redis-server', 'sox']);
-    assert.is(whosePolicy(text), 'ours');
+    assert.is(classifyPolicy(text), 'ours');
     assert.equal(packagesOfPolicy(text), ['redis-server', 'sox']);
-    assert.is(whosePolicy(FOREIGN), 'foreign');
-    assert.is(whosePolicy(undefined), 'none');
+    assert.is(classifyPolicy(FOREIGN), 'foreign');
+    assert.is(classifyPolicy(undefined), 'none');
   });
 
-  it('that a killed installation left is removed, after dpkg was put in order and what was new disabled', async () => {
+  it('is removed after a killed installation, once dpkg is repaired and new daemons are disabled', async () => {
     const services = fakeHost(policyText(['redis-server']), true);
     const { run, commands } = createFakeRun();
     await finishKilledInstall({ run, services, logPath: 'log' });
@@ -102,7 +102,7 @@ spec('a policy for daemons', (it) => {
     assert.is(services.policy, undefined);
   });
 
-  it('of somebody else is not removed by the next start', async () => {
+  it('is not removed by the next start if it is foreign', async () => {
     const services = fakeHost(FOREIGN);
     const { run, commands } = createFakeRun();
     await finishKilledInstall({ run, services, logPath: 'log' });

@@ -33,7 +33,7 @@ async function openSetup(t: Pick<TestContext, 'defer'>): Promise<Setup> {
   return { run, signals, said, folder, lock };
 }
 
-/** Signals once the program has begun to write to its log. */
+/** Sends the signal once the program has started writing to its log. */
 async function signalWhenRunning(setup: Setup, logPath: string, signal: NodeJS.Signals): Promise<void> {
   for (;;) {
     const log = await readFile(logPath, 'utf8').catch(() => '');
@@ -54,8 +54,8 @@ async function isStopped(running: ReturnType<Run>): Promise<boolean> {
   }
 }
 
-spec('a program that the set-up runs', (it) => {
-  it('answers with its exit code and all it printed, which is in the log too', async (t) => {
+spec('set-up child process', (it) => {
+  it('returns its exit code and output, and writes to the log', async (t) => {
     const { run, folder } = await openSetup(t);
     const logPath = join(folder, 'logs/a.log');
     const result = await run('sh', ['-c', 'echo out; echo "$NAME" >&2; exit 7'], {
@@ -67,12 +67,12 @@ spec('a program that the set-up runs', (it) => {
     assert.match(await readFile(logPath, 'utf8'), /\$ sh -c/);
   });
 
-  it('ends with 127 when there is none such', async (t) => {
+  it('returns 127 when the program does not exist', async (t) => {
     const { run } = await openSetup(t);
     assert.is((await run('no-such-program', [])).code, 127);
   });
 
-  it('is ended by Ctrl-C at once, and the set-up with it', async (t) => {
+  it('is stopped immediately by Ctrl-C, together with the set-up', async (t) => {
     const setup = await openSetup(t);
     const logPath = join(setup.folder, 'log');
     const running = setup.run('sh', ['-c', 'echo begun; exec sleep 60'], { logPath });
@@ -82,10 +82,10 @@ spec('a program that the set-up runs', (it) => {
         assert.ok(stopped);
       }),
     ]);
-    assert.ok(await isStopped(setup.run('true', [])), 'nothing more is started');
+    assert.ok(await isStopped(setup.run('true', [])), 'no further program is started');
   });
 
-  it('may end by itself when it must not be cut short, and the set-up stops then', async (t) => {
+  it('finishes before the set-up stops if it must not be interrupted', async (t) => {
     const setup = await openSetup(t);
     const logPath = join(setup.folder, 'log');
     const script = 'echo begun; while [ ! -e go ]; do sleep 0.01; done; echo finished';
@@ -98,15 +98,15 @@ spec('a program that the set-up runs', (it) => {
   });
 });
 
-spec('a program with a log', (it) => {
-  it('writes to the file itself, and so outlives a set-up that is killed', async (t) => {
+spec('set-up child process with a log', (it) => {
+  it('writes directly to the file, so that it outlives a killed set-up', async (t) => {
     const { run, folder } = await openSetup(t);
     const logPath = join(folder, 'log');
     const result = await run('sh', ['-c', 'readlink /proc/self/fd/1 /proc/self/fd/2'], { logPath });
     assert.is(result.output, `${logPath}\n${logPath}\n`);
   });
 
-  it('answers with what it printed itself, not with what is in the log from before', async (t) => {
+  it('returns only its own output, not earlier log contents', async (t) => {
     const { run, folder } = await openSetup(t);
     const logPath = join(folder, 'log');
     await run('echo', ['früher'], { logPath });
@@ -114,8 +114,8 @@ spec('a program with a log', (it) => {
   });
 });
 
-spec('the lock of the set-up', (it) => {
-  it('keeps a second set-up waiting until the first has released it', async (t) => {
+spec('set-up lock', (it) => {
+  it('makes a second set-up wait until the first releases it', async (t) => {
     const first = await openSetup(t);
     const second = new SetupLock(join(first.folder, 'lock'));
     const order: string[] = [];
@@ -139,7 +139,7 @@ spec('the lock of the set-up', (it) => {
     assert.equal(order, ['waiting for another set-up on this machine to end', 'released', 'taken']);
   });
 
-  it('is held on by a program of a set-up that has died', async (t) => {
+  it('stays held by a child of a set-up that has exited', async (t) => {
     const first = await openSetup(t);
     await first.lock.take(first.run, () => undefined);
     const script = 'while [ ! -e go ]; do sleep 0.01; done';

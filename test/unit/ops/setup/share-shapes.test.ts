@@ -7,20 +7,20 @@ import { assert, spec } from '../../../support/spec.js';
 
 const shared = (code: string): string => shareShapes(code, parseAst(code));
 
-spec('objects that begin with a spread', (it) => {
-  it('begin with nothing instead, also within each other and behind Chinese text', () => {
+spec('object literals that begin with a spread', (it) => {
+  it('get a leading null spread, also when nested or after Chinese text', () => {
     assert.is(
       shared('f("胸痛😀", { ...{ ...a, b }, c });'),
       'f("胸痛😀", { ...null, ...{ ...null, ...a, b }, c });',
     );
   });
 
-  it('are all that is changed: no plain copy, list, pattern or text is', () => {
+  it('are the only code changed, unlike plain copies, arrays, patterns and strings', () => {
     const code = 'const { a, ...b } = f({ ...c }, { d, ...e }, [...g, h], "{ ...i, j }", {});';
     assert.is(shared(code), code);
   });
 
-  it('have one hidden class afterwards, and the same content', () => {
+  it('share one hidden class afterwards and keep their content', () => {
     const program = `${shared('const make = (some) => ({ ...some, b: 2 });')}
       const [one, other] = Array.from({ length: 100 }, () => make({ a: 1 })).slice(-2);
       JSON.stringify([%HaveSameMap(one, other), one])`;
@@ -28,7 +28,7 @@ spec('objects that begin with a spread', (it) => {
     assert.equal(JSON.parse(String(said)), [true, { a: 1, b: 2 }]);
   });
 
-  it('stay so in the programs of a node, whose bundler takes out what adds nothing', async () => {
+  it('keep the null spread in the bundled programs, although the bundler removes no-ops', async () => {
     const program = await readFile(`${projectRoot}/artefacts/programs/calls.js`, 'utf8');
     assert.ok(program.includes('...null, ...'));
   });

@@ -16,29 +16,29 @@ function listen(): { signals: Signals; heard: string[]; at: (ms: number, signal:
   };
 }
 
-spec('a signal', (it) => {
-  it('that the terminal and npm both deliver is passed on once', () => {
+spec('set-up signal handling', (it) => {
+  it('forwards a signal once when both the terminal and npm deliver it', () => {
     const { heard, at } = listen();
     at(1000, 'SIGINT');
     at(1004, 'SIGINT');
     assert.equal(heard, ['SIGINT']);
   });
 
-  it('that an impatient person sends again is passed on again', () => {
+  it('forwards a signal that the user repeats later', () => {
     const { heard, at } = listen();
     at(1000, 'SIGINT');
     at(2000, 'SIGINT');
     assert.equal(heard, ['SIGINT', 'SIGINT']);
   });
 
-  it('of another kind is passed on at once', () => {
+  it('forwards a different signal immediately', () => {
     const { heard, at } = listen();
     at(1000, 'SIGINT');
     at(1001, 'SIGTERM');
     assert.equal(heard, ['SIGINT', 'SIGTERM']);
   });
 
-  it('ends the set-up with the exit code that shells expect of the first one', () => {
+  it('exits with the shell exit code of the first signal', () => {
     const { signals, at } = listen();
     signals.throwIfStopped();
     at(1, 'SIGTERM');
@@ -52,7 +52,7 @@ spec('a signal', (it) => {
     }
   });
 
-  it('that ended a program becomes 128 and its number', () => {
+  it('maps a terminating signal to 128 plus its number', () => {
     assert.is(exitCodeOf(null, 'SIGINT'), 130);
     assert.is(exitCodeOf(3, null), 3);
     assert.is(exitCodeOf(0, null), 0);

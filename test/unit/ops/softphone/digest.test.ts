@@ -19,11 +19,11 @@ function responseTo(challenge: Challenge): string | undefined {
   return /response="([^"]*)"/.exec(value)?.[1];
 }
 
-spec('digest authentication of a user agent', (it) => {
+spec('softphone digest authentication', (it) => {
   const md5 = `Digest ${REALM}, algorithm=MD5, ${NONCE}`;
   const sha256 = `Digest ${REALM}, algorithm=SHA-256, ${NONCE}`;
 
-  it('answers the example of RFC 7616 in MD5 and in SHA-256', () => {
+  it('reproduces the RFC 7616 example with MD5 and SHA-256', () => {
     assert.is(responseTo(challengeOf(md5)), '8ca523f5e9506fed4657c9700eebdbec');
     assert.is(
       responseTo(challengeOf(sha256)),
@@ -31,7 +31,7 @@ spec('digest authentication of a user agent', (it) => {
     );
   });
 
-  it('takes SHA-256 wherever it is offered, MD5 where nothing is said, and nothing else', () => {
+  it('prefers SHA-256, defaults to MD5 and rejects other algorithms', () => {
     assert.is(challengeOf(md5, sha256).algorithm, 'SHA-256');
     assert.is(challengeOf('Digest realm="r", nonce="n"').algorithm, 'MD5');
     assert.is(
@@ -40,19 +40,19 @@ spec('digest authentication of a user agent', (it) => {
     );
   });
 
-  it('repeats opaque and counts once per nonce', () => {
+  it('echoes opaque and uses a nonce count of 1', () => {
     const value = answerChallenge(challengeOf(md5), MUFASA, 'GET', '/', CNONCE);
     assert.match(value, 'opaque="FQhe/qaU925kfnzjCev0ciny7QMkPqMAFRtzCUYo5tdS"');
     assert.match(value, 'nc=00000001');
   });
 
-  it('answers without qop as before RFC 2617', () => {
+  it('omits qop and cnonce for a challenge that predates RFC 2617', () => {
     const value = answerChallenge(challengeOf('Digest realm="r", nonce="n"'), MUFASA, 'GET', '/', CNONCE);
     assert.not.match(value, 'qop');
     assert.not.match(value, 'cnonce');
   });
 
-  it('tells a nonce that was too old from a password that is wrong', () => {
+  it('distinguishes a stale nonce from a wrong password', () => {
     assert.is(challengeOf('Digest realm="r", nonce="n", stale=TRUE').isStale, true);
     assert.is(challengeOf(md5).isStale, false);
   });

@@ -3,7 +3,7 @@ import { MediaTicker } from '../../../../ops/softphone/media-ticker.js';
 import { RecentMap } from '../../../../ops/softphone/recent-map.js';
 import { assert, spec } from '../../../support/spec.js';
 
-/** Its timers are late when it was stopped, as those of a busy process are. */
+/** A clock that can simulate a stall, which makes its timers late as in a busy process. */
 class StoppedClock extends FakeClock {
   stoppedMs = 0;
   override monotonicMs(): number {
@@ -18,8 +18,8 @@ class Counter {
   }
 }
 
-spec('the media timer', (it) => {
-  it('one timer serves all streams, fifty times a second, and none when there is none', async () => {
+spec('media ticker', (it) => {
+  it('ticks all streams 50 times per second from one timer, and stops when there are none', async () => {
     const clock = new FakeClock();
     const ticker = new MediaTicker(clock);
     const streams = [new Counter(), new Counter(), new Counter()];
@@ -34,7 +34,7 @@ spec('the media timer', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('a short standstill is made up for, a long one is not', async () => {
+  it('catches up after a short stall but not after a long one', async () => {
     const clock = new StoppedClock();
     const ticker = new MediaTicker(clock);
     const stream = new Counter();
@@ -48,8 +48,8 @@ spec('the media timer', (it) => {
   });
 });
 
-spec('a map of what is recent', (it) => {
-  it('knows the last ones, and forgets the old ones', () => {
+spec('RecentMap', (it) => {
+  it('keeps recent entries and evicts old ones', () => {
     const map = new RecentMap<number>(10);
     for (let number = 0; number < 100; number += 1) map.set(String(number), number);
     for (let number = 90; number < 100; number += 1) assert.is(map.get(String(number)), number);

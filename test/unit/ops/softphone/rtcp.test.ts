@@ -11,7 +11,7 @@ import { assert, spec } from '../../../support/spec.js';
 const FRAME = 160;
 const FRAME_MS = 20;
 
-/** Hears these packets of a stream, one each 20 ms unless `late` says how much later it came. */
+/** Feeds packets to `reception`, one every 20 ms plus the delay that `late` returns. */
 function hear(reception: Reception, sequences: readonly number[], late: (index: number) => number = () => 0) {
   for (const [index, sequence] of sequences.entries())
     reception.onPacket(sequence & 0xffff, sequence * FRAME, sequence * FRAME_MS + late(index));
@@ -31,7 +31,7 @@ spec('RTCP', (it) => {
     delay: 65_536,
   };
 
-  it('reads what it writes: a sender report, and a receiver report of somebody who is silent', () => {
+  it('round-trips a sender report and a receiver report', () => {
     const sender = { nowMs: 12_500, timestamp: 1, packets: 2, bytes: 320 };
     const stamp = shortTime(12_500);
     const sent = writeRtcp(9, 'nine', sender, [block]);
@@ -39,7 +39,7 @@ spec('RTCP', (it) => {
     assert.equal(readRtcp(writeRtcp(9, 'nine', undefined, [block, block])), [
       { from: 9, stamp: undefined, blocks: [block, block] },
     ]);
-    // RFC 3550 6.1: a report first, then the name of whoever sends it.
+    // RFC 3550 6.1: a report comes first, then the sender's CNAME.
     assert.equal(
       [sent[1], sent[53], sent.subarray(60, 66).toString('latin1')],
       [200, 202, '\u0001\u0004nine'],
@@ -47,20 +47,20 @@ spec('RTCP', (it) => {
     assert.is(sent.length % 4, 0);
   });
 
-  it('what is broken or something else says nothing', () => {
+  it('returns no reports for truncated or foreign packets', () => {
     const sent = writeRtcp(9, 'nine', undefined, [block]);
     for (let bytes = 0; bytes < 32; bytes += 1) assert.equal(readRtcp(sent.subarray(0, bytes)), []);
     assert.equal(readRtcp(Buffer.alloc(40, 0xff)), []);
   });
 
-  it('a stream that comes in whole has no loss and no jitter, also when its numbers wrap', () => {
+  it('reports no loss or jitter for a complete stream, even across a sequence wraparound', () => {
     const reception = new Reception(7, 65_500);
     hear(reception, range(65_500, 65_600));
     const { fractionLost, lost, highest, jitter, lastReport } = reception.takeBlock(0);
     assert.equal([fractionLost, lost, highest, jitter, lastReport], [0, 0, 65_599, 0, 0]);
   });
 
-  it('the fraction that was lost is that since the last report, the number that of all', () => {
+  it('reports the loss fraction since the last report and the cumulative loss count', () => {
     const reception = new Reception(7, 0);
     const fifths = range(0, 100).filter((sequence) => sequence % 5 !== 3);
     hear(reception, fifths);
@@ -71,14 +71,14 @@ spec('RTCP', (it) => {
     assert.equal([second.fractionLost, second.lost], [0, 20]);
   });
 
-  it('packets that come 10 ms late by turns have that jitter, as RFC 3550 A.8 has it', () => {
+  it('computes the RFC 3550 A.8 jitter when alternate packets are 10 ms late', () => {
     const reception = new Reception(7, 0);
     hear(reception, range(0, 200), (index) => (index % 2) * 10);
     const { jitter } = reception.takeBlock(0);
     assert.ok(Math.abs(jitter - 80) <= 1, String(jitter));
   });
 
-  it('says how long ago the last report of the other side came, by which that one knows the round trip', () => {
+  it("reports the delay since the last sender report, for the peer's round-trip time", () => {
     const reception = new Reception(7, 0);
     reception.onSenderReport(42, 1000);
     const { lastReport, delay } = reception.takeBlock(1500);
@@ -90,7 +90,7 @@ spec('SRTCP', (it) => {
   const master = Buffer.from(Array.from({ length: 30 }, (_, index) => index * 7));
   const packet = writeRtcp(9, 'a name that nobody reads', undefined, []);
 
-  it('reads what it seals, and shows the source alone', () => {
+  it('round-trips a packet and leaves only the header and SSRC unencrypted', () => {
     const [sender, receiver] = [new SrtcpContext(master), new SrtcpContext(master)];
     const [first, second] = [sender.protect(packet), sender.protect(packet)];
     assert.not.equal(first, second);
@@ -99,7 +99,7 @@ spec('SRTCP', (it) => {
     for (const sealed of [second, first]) assert.equal(receiver.unprotect(sealed), packet);
   });
 
-  it('what was changed, or is of another key, is refused', () => {
+  it('rejects a modified packet or one protected with another key', () => {
     const sealed = new SrtcpContext(master).protect(packet);
     assert.is(new SrtcpContext(Buffer.alloc(30)).unprotect(sealed), undefined);
     sealed[12] = (sealed[12] ?? 0) ^ 1;

@@ -2,7 +2,7 @@ import {
   buildResponse,
   headerOf,
   parseSip,
-  placeOf,
+  endpointOf,
   splitValues,
   takeFromStream,
   tagOf,
@@ -29,8 +29,8 @@ const INVITE = [
   'body',
 ].join('\r\n');
 
-spec('SIP as a user agent reads it', (it) => {
-  it('reads compact names, repeated headers and lines that go on', () => {
+spec('softphone SIP parser', (it) => {
+  it('parses compact names, repeated headers and folded lines', () => {
     const invite = parseSip(INVITE);
     assert.ok(invite);
     assert.equal([invite.method, invite.uri, invite.body], ['INVITE', 'sip:8001@10.0.0.1', 'body']);
@@ -39,7 +39,7 @@ spec('SIP as a user agent reads it', (it) => {
     assert.equal([tagOf(headerOf(invite, 'from')), userIn(headerOf(invite, 'from'))], ['ab', '139']);
   });
 
-  it('an answer has the Vias in order and our tag', () => {
+  it('builds a response with the Vias in order and the local tag', () => {
     const invite = parseSip(INVITE);
     assert.ok(invite);
     const answer = parseSip(buildResponse(invite, 180, 'ours'));
@@ -49,12 +49,12 @@ spec('SIP as a user agent reads it', (it) => {
     assert.is(tagOf(headerOf(parseSip(buildResponse(invite, 100, 'ours')) ?? invite, 'to')), '');
   });
 
-  it('commas part values, except within brackets and quotes', () => {
+  it('splits values at commas outside brackets and quotes', () => {
     const values = ['<sip:a,b@x;lr>, "c, d" <sip:e@y>', '<sip:f@z>'];
     assert.equal(splitValues(values), ['<sip:a,b@x;lr>', '"c, d" <sip:e@y>', '<sip:f@z>']);
   });
 
-  it('cuts a stream by Content-Length, skips keep-alives and gives up on what never ends', () => {
+  it('frames a stream by Content-Length, skips keep-alives and rejects oversized messages', () => {
     const taken = takeFromStream(`\r\n\r\n${INVITE}REST`);
     assert.equal(taken, { message: INVITE, rest: 'REST' });
     assert.is(takeFromStream(INVITE.slice(0, -1)), undefined);
@@ -62,21 +62,21 @@ spec('SIP as a user agent reads it', (it) => {
     assert.is(takeFromStream('OPTIONS x SIP/2.0\r\nContent-Length: 999999999\r\n\r\n'), 'hopeless');
   });
 
-  it('a URI in numbers says where it is; one with a name does not', () => {
-    assert.equal(placeOf('sip:8001@10.0.0.1:5070;transport=tcp'), { address: '10.0.0.1', port: 5070 });
-    assert.equal(placeOf('sip:10.0.0.1'), { address: '10.0.0.1', port: 5060 });
-    assert.equal(placeOf('sips:8001@10.0.0.1'), { address: '10.0.0.1', port: 5061 });
-    assert.is(placeOf('sip:8001@hospital.example'), undefined);
+  it('extracts the address from a URI with an IP address, but not with a host name', () => {
+    assert.equal(endpointOf('sip:8001@10.0.0.1:5070;transport=tcp'), { address: '10.0.0.1', port: 5070 });
+    assert.equal(endpointOf('sip:10.0.0.1'), { address: '10.0.0.1', port: 5060 });
+    assert.equal(endpointOf('sips:8001@10.0.0.1'), { address: '10.0.0.1', port: 5061 });
+    assert.is(endpointOf('sip:8001@hospital.example'), undefined);
   });
 
-  it('Refer-To carries the dialog that is replaced', () => {
+  it('parses the Replaces dialog from Refer-To', () => {
     const target = parseReferTo('<sip:8002@10.0.0.1?Replaces=c%40x%3Bto-tag%3D1%3Bfrom-tag%3D2>');
     assert.is(target?.uri, 'sip:8002@10.0.0.1');
     assert.equal(parseReplaces(target?.replaces ?? ''), { callId: 'c@x', localTag: '1', remoteTag: '2' });
     assert.is(parseReferTo('<sip:8002@10.0.0.1>')?.replaces, undefined);
   });
 
-  it('what is broken is nothing, never an error', () => {
+  it('returns undefined for malformed input instead of throwing', () => {
     for (const text of [
       '',
       '\r\n\r\n',
@@ -92,8 +92,17 @@ spec('SIP as a user agent reads it', (it) => {
     assert.equal(uriIn(''), '');
   });
 
-  it('no text whatever makes a reader throw', (t) => {
-    const readers = [parseSip, takeFromStream, readSdp, parseReferTo, parseReplaces, placeOf, tagOf, userIn];
+  it('never throws on randomly corrupted input', (t) => {
+    const readers = [
+      parseSip,
+      takeFromStream,
+      readSdp,
+      parseReferTo,
+      parseReplaces,
+      endpointOf,
+      tagOf,
+      userIn,
+    ];
     for (let round = 0; round < 300; round += 1) {
       const bytes = Buffer.from(INVITE, 'latin1');
       for (let change = 0; change < 6; change += 1)

@@ -14,7 +14,7 @@ function packet(sequence: number, source: number, text: string): Buffer {
 }
 
 spec('SRTP', (it) => {
-  it('the key stream is that of RFC 3711 B.2', () => {
+  it('generates the keystream of RFC 3711 B.2', () => {
     const mode = new CounterMode(hex('2B7E151628AED2A6ABF7158809CF4F3C'));
     const stream = mode.keyStream(hex('F0F1F2F3F4F5F6F7F8F9FAFBFCFD'), 48);
     const expected =
@@ -22,7 +22,7 @@ spec('SRTP', (it) => {
     assert.equal(stream.subarray(0, 48), hex(expected));
   });
 
-  it('the session keys are those of RFC 3711 B.3', () => {
+  it('derives the session keys of RFC 3711 B.3', () => {
     const master = hex('E1F97A0D3E018BE0D64FA32C06DE4139 0EC675AD498AFEEBB6960B3AABE6');
     const { cipherKey, salt, authKey } = deriveSessionKeys(master);
     assert.equal(cipherKey, hex('C61E7A93744F39EE10734AFE3FF7A087'));
@@ -32,14 +32,14 @@ spec('SRTP', (it) => {
 
   const master = Buffer.from(Array.from({ length: 30 }, (_, index) => index * 7));
 
-  it('what is protected is read again, and is not the same on the way', () => {
+  it('encrypts a packet and decrypts it again', () => {
     const sealed = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'a frame of sound')));
     assert.is(sealed.length, 12 + 16 + 10);
     assert.not.ok(sealed.includes('sound'));
     assert.equal(new SrtpReceiver(master).unprotect(sealed), packet(7, 1, 'a frame of sound'));
   });
 
-  it('a packet that was changed, or is of another key, is refused', () => {
+  it('rejects a modified packet or one protected with another key', () => {
     const sealed = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'sound')));
     const changed = Buffer.from(sealed);
     changed[13] = (changed[13] ?? 0) ^ 1;
@@ -48,7 +48,7 @@ spec('SRTP', (it) => {
     assert.is(new SrtpReceiver(master).unprotect(Buffer.alloc(5)), undefined);
   });
 
-  it('the sequence number rolls over, also when the packets around it come in the wrong order', () => {
+  it('handles a sequence rollover with reordered packets', () => {
     const sender = new SrtpSender(master);
     const sealed = [65_534, 65_535, 0, 1].map((one) =>
       Buffer.from(sender.protect(packet(one, 1, String(one)))),
@@ -60,7 +60,7 @@ spec('SRTP', (it) => {
     assert.equal(read, ['65534', '0', '65535', '1']);
   });
 
-  it('another source under the same key counts for itself', () => {
+  it('keeps separate counters for each SSRC under one key', () => {
     const [first, second] = [new SrtpSender(master), new SrtpSender(master)];
     const receiver = new SrtpReceiver(master);
     assert.ok(receiver.unprotect(Buffer.from(first.protect(packet(65_000, 1, 'one')))));

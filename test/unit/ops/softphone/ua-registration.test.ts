@@ -10,7 +10,7 @@ const EXPIRES_SECONDS = 60;
 
 class Bench {
   readonly clock = new FakeClock();
-  /** REGISTERs without an answer. */
+  /** REGISTER requests that have not been answered. */
   readonly sent: ClientRequest[] = [];
   readonly registration = new Registration(
     {
@@ -29,8 +29,8 @@ class Bench {
   }
 }
 
-spec('a phone that is registered', (it) => {
-  it('registers anew when its connection has broken, and then when half of the time is over', async () => {
+spec('softphone registration', (it) => {
+  it('re-registers after a lost connection, then refreshes at half the expiry', async () => {
     const bench = new Bench();
     void bench.registration.register(EXPIRES_SECONDS);
     bench.answer();
@@ -45,7 +45,7 @@ spec('a phone that is registered', (it) => {
     assert.is(bench.sent.length, 1);
   });
 
-  it('does so once when the connection breaks under a REGISTER that the next one carries', async () => {
+  it('re-registers only once when the connection breaks during a REGISTER', async () => {
     const bench = new Bench();
     void bench.registration.register(EXPIRES_SECONDS);
     bench.answer();

@@ -54,7 +54,7 @@ class Bench {
     });
   }
 
-  /** To the last request that was sent. */
+  /** Responds to the last request sent with this method. */
   answer(status: number, method = 'INVITE'): void {
     const request = this.sent.findLast((one) => one.method === method);
     if (request === undefined) throw new Error('nothing was sent');
@@ -79,8 +79,8 @@ const INVITE = read(
   ].join('\r\n'),
 );
 
-spec('client transactions of a user agent', (it) => {
-  it('an INVITE that nobody answers is sent seven times in 32 s and ends with a 408', async () => {
+spec('softphone client transactions', (it) => {
+  it('sends an unanswered INVITE seven times in 32 s, then reports a 408', async () => {
     const bench = new Bench();
     bench.request('INVITE');
     await bench.clock.advance(31_999);
@@ -91,21 +91,21 @@ spec('client transactions of a user agent', (it) => {
     assert.is(bench.clock.pendingTimers, 0);
   });
 
-  it('any other request is sent every 4 s at the latest', async () => {
+  it('retransmits other requests at intervals of at most 4 s', async () => {
     const bench = new Bench();
     bench.request('BYE');
     await bench.clock.advance(31_999);
     assert.is(bench.sent.length, 11);
   });
 
-  it('over TCP nothing is sent twice', async () => {
+  it('does not retransmit over TCP', async () => {
     const bench = new Bench(true);
     bench.request('INVITE');
     await bench.clock.advance(33_000);
     assert.equal([bench.sent.length, bench.statuses], [1, [408]]);
   });
 
-  it('an INVITE that rings is not sent again, however long it rings', async () => {
+  it('does not retransmit a ringing INVITE, however long it rings', async () => {
     const bench = new Bench();
     bench.request('INVITE');
     bench.answer(180);
@@ -113,7 +113,7 @@ spec('client transactions of a user agent', (it) => {
     assert.equal([bench.sent.length, bench.statuses], [1, [180]]);
   });
 
-  it('a refusal is acknowledged within the transaction, and again when it comes again', () => {
+  it('acknowledges a rejection and its retransmissions within the transaction', () => {
     const bench = new Bench();
     const branch = bench.request('INVITE');
     bench.answer(486);
@@ -128,7 +128,7 @@ spec('client transactions of a user agent', (it) => {
     assert.equal(bench.statuses, [486]);
   });
 
-  it('a CANCEL waits for the first provisional response', () => {
+  it('delays a CANCEL until the first provisional response', () => {
     const bench = new Bench();
     const branch = bench.request('INVITE');
     bench.transactions.cancel(branch);
@@ -142,7 +142,7 @@ spec('client transactions of a user agent', (it) => {
     assert.equal(bench.statuses, [100, 180, 487]);
   });
 
-  it('a CANCEL that brings no end ends the INVITE after 32 s', async () => {
+  it('ends a cancelled INVITE with a 408 if no final response arrives in 32 s', async () => {
     const bench = new Bench();
     const branch = bench.request('INVITE');
     bench.answer(180);
@@ -152,15 +152,15 @@ spec('client transactions of a user agent', (it) => {
     assert.is(bench.clock.pendingTimers, 0);
   });
 
-  it('an answer to nothing is nothing', () => {
+  it('ignores a response that matches no transaction', () => {
     const bench = new Bench();
     assert.is(bench.transactions.onResponse(read(buildResponse(INVITE, 200, 'x'))), false);
     assert.equal(bench.sent, []);
   });
 });
 
-spec('server transactions of a user agent', (it) => {
-  it('a request that comes again is answered again, and is no new one', () => {
+spec('softphone server transactions', (it) => {
+  it('recognises a retransmitted request and resends its response', () => {
     const bench = new Bench();
     assert.is(bench.transactions.isRepeated(INVITE), false);
     bench.transactions.respond(INVITE, PEER, buildResponse(INVITE, 180, 'us'));
@@ -168,7 +168,7 @@ spec('server transactions of a user agent', (it) => {
     assert.equal(bench.methods, ['180', '180']);
   });
 
-  it('a final response to an INVITE is sent until its ACK comes', async () => {
+  it('retransmits a final response to an INVITE until the ACK arrives', async () => {
     const bench = new Bench();
     bench.transactions.respondUntilAck(INVITE, PEER, buildResponse(INVITE, 486, 'us'), () =>
       bench.statuses.push(0),
@@ -180,7 +180,7 @@ spec('server transactions of a user agent', (it) => {
     assert.equal([bench.sent.length, bench.statuses], [3, []]);
   });
 
-  it('over TCP a 2xx is repeated, a refusal is not', async () => {
+  it('retransmits a 2xx over TCP, but not a rejection', async () => {
     for (const [status, count] of [
       [200, 3],
       [486, 1],
@@ -192,7 +192,7 @@ spec('server transactions of a user agent', (it) => {
     }
   });
 
-  it('without any ACK it is told after 32 s', async () => {
+  it('reports a missing ACK after 32 s', async () => {
     const bench = new Bench();
     bench.transactions.respondUntilAck(INVITE, PEER, buildResponse(INVITE, 200, 'us'), () =>
       bench.statuses.push(0),

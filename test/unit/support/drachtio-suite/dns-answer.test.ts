@@ -6,7 +6,7 @@ import { assert, assertRejects, spec, type TestContext } from '../../../support/
 
 const addresses = new Map([['sipp-uas', '172.29.0.13']]);
 
-/** Node's own resolver is the judge of what we answer. */
+/** Opens Node's own resolver against the server, as an independent check of its responses. */
 async function openResolver(t: TestContext): Promise<dns.Resolver> {
   const socket = createSocket('udp4', (query, { port, address }) => {
     const answer = answerDnsQuery(query, addresses);
@@ -20,27 +20,27 @@ async function openResolver(t: TestContext): Promise<dns.Resolver> {
   return resolver;
 }
 
-spec('the name server of the suite', (it) => {
-  it('a known name has its address, in whatever case it is asked for', async (t) => {
+spec('suite DNS server', (it) => {
+  it('resolves a known name case-insensitively', async (t) => {
     const resolver = await openResolver(t);
     assert.equal(await resolver.resolve4('sipp-uas'), ['172.29.0.13']);
     assert.equal(await resolver.resolve4('SIPP-uas'), ['172.29.0.13']);
   });
 
-  it('NAPTR and SRV have an empty answer, so that a client goes on to the address', async (t) => {
+  it('returns empty NAPTR and SRV answers, so that a client falls back to the A record', async (t) => {
     const resolver = await openResolver(t);
     await assertRejects(resolver.resolveNaptr('sipp-uas'), /ENODATA/);
     await assertRejects(resolver.resolveSrv('_sip._udp.sipp-uas'), /ENODATA/);
     await assertRejects(resolver.resolve6('sipp-uas'), /ENODATA/);
   });
 
-  it('a name that is not known does not exist', async (t) => {
+  it('returns NXDOMAIN for an unknown name', async (t) => {
     const resolver = await openResolver(t);
     await assertRejects(resolver.resolve4('nobody'), /ENOTFOUND/);
     await assertRejects(resolver.resolveSrv('_sip._udp.nobody'), /ENOTFOUND/);
   });
 
-  it('what is cut off or compressed gets no answer', () => {
+  it('ignores truncated and compressed queries', () => {
     const name = Buffer.from([...Buffer.alloc(12), 1, 97, 0, 0, 1, 0, 1]);
     assert.ok(answerDnsQuery(name, addresses));
     for (let bytes = 0; bytes < name.length; bytes += 1) {

@@ -1,4 +1,4 @@
-/** Our stand-in for the suite's test package must not pass what that package fails: run in processes of its own. */
+/** Checks that the tape stand-in fails whatever tape fails. Each case runs in its own process. */
 import { spawnSync } from 'node:child_process';
 import { parseTap, type TapReport } from '../../../support/drachtio-suite/tap-report.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -15,14 +15,14 @@ function runTests(code: string): Run {
   return { ...parseTap(stdout.toString('utf8')), status };
 }
 
-spec('the stand-in for tape', (it) => {
-  it('tests run one after the other, each until its end', () => {
+spec('tape stand-in', (it) => {
+  it('runs tests in sequence, each until it ends', () => {
     const code =
       "test('a', (t) => setTimeout(() => { t.pass('1'); t.end(); }, 20)); test('b', (t) => { t.ok(1); t.error(null); t.end(); });";
     assert.equal(runTests(code), { passed: 3, failures: [], isComplete: true, status: 0 });
   });
 
-  it('every kind of assertion can fail', () => {
+  it('lets every kind of assertion fail', () => {
     const { failures, isComplete, passed, status } = runTests(`
       test('all', (t) => {
         t.fail('fail');
@@ -40,7 +40,7 @@ spec('the stand-in for tape', (it) => {
     assert.equal({ isComplete, passed, status }, { isComplete: true, passed: 0, status: 1 });
   });
 
-  it('a test that ends twice, asserts after its end, is too slow or never ends has failed', () => {
+  it('fails a test that ends twice, asserts after its end, times out or never ends', () => {
     const { failures, isComplete, status } = runTests(`
       test('twice', (t) => { t.end(); t.end(); });
       test('late', (t) => { t.end(); t.pass('it passed'); });

@@ -1,10 +1,13 @@
-/** One host name leads to all nodes (continuity rule 26): what was begun at one goes on at another. */
+/**
+ * One host name resolves to all nodes (continuity rule 26), so a flow that starts on one node must be able to finish on
+ * another.
+ */
 import { FirstCode } from '../../../../web-admin/auth/first-code.js';
 import { webAuthnPasskeys } from '../../../../web-admin/auth/passkeys.js';
 import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
 import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { SoftwareAuthenticator } from '../../../support/panel/software-authenticator.js';
-import { codeOf, HOST, post, type Answer } from '../../../support/panel/visit.js';
+import { totpCodeOf, HOST, post, type PanelResponse } from '../../../support/panel/visit.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const PASSWORD = 'correct horse battery';
@@ -16,7 +19,7 @@ interface Pair {
   readonly b: OpenedPanel;
 }
 
-/** They know each other, and nothing of what either does from now on. */
+/** Opens two panels that know each other's keys but do not see each other's later changes until they refresh. */
 async function openPair(): Promise<Pair> {
   const setup = { store: new FakeIdentityStore(), passkeys: webAuthnPasskeys };
   const [a, b] = [await openPanel({ ...setup, nodeId: 'a' }), await openPanel({ ...setup, nodeId: 'b' })];
@@ -24,39 +27,43 @@ async function openPair(): Promise<Pair> {
   return { a, b };
 }
 
-/** Each step at another node than the one before. */
-async function begin({ a, b }: Pair): Promise<Answer & { readonly key: string }> {
+/** Creates the first account and logs in, alternating between the nodes at each step. */
+async function begin({ a, b }: Pair): Promise<PanelResponse & { readonly key: string }> {
   const second = await post(a, '/api/session/first', FIRST);
   const enrolled = await post(b, '/api/session/totp/enrol', {}, second.cookie);
   const { key = '' } = enrolled.body;
-  return { ...(await post(a, '/api/session/totp', { code: codeOf(key, a) }, enrolled.cookie)), key };
+  return { ...(await post(a, '/api/session/totp', { code: totpCodeOf(key, a) }, enrolled.cookie)), key };
 }
 
-spec('what one node has begun, another ends:', (it) => {
-  it('the first account, by one code of all nodes, and its authenticator', async () => {
+spec('flows that span two nodes', (it) => {
+  it('create the first account with the site-wide one-time code and enrol TOTP', async () => {
     const pair = await openPair();
     const { body, cookie } = await begin(pair);
     assert.is(body.state, 'open');
     assert.is((await post(pair.b, '/api/session', undefined, cookie)).body.state, 'open');
     const [one, other] = [new FirstCode('5a'.repeat(32)), new FirstCode('a5'.repeat(32))];
     assert.match(one.text, /^([A-Z2-7]{4}-){4}[A-Z2-7]{4}$/);
-    assert.ok(new FirstCode('5a'.repeat(32)).isRight(one.text.toLowerCase().replaceAll('-', ' ')));
-    assert.is(one.isRight(other.text), false);
+    assert.ok(new FirstCode('5a'.repeat(32)).matches(one.text.toLowerCase().replaceAll('-', ' ')));
+    assert.is(one.matches(other.text), false);
   });
 
-  it('a passkey, and a login by it', async () => {
+  it('register a passkey and log in with it', async () => {
     const pair = await openPair();
     const { a, b } = pair;
     const { cookie } = await begin(pair);
     const device = new SoftwareAuthenticator();
     const asked = await post(a, '/api/passkeys/options', {}, cookie);
     const made = { name: 'phone', response: device.register(asked.body.challenge ?? '', PLACE) };
-    // Meanwhile the page has renewed its session.
+    // The page renews its session between the two steps.
     await Promise.all([a, b].map(({ clock }) => clock.advance(90_000)));
     const renewed = await post(b, '/api/session/renew', {}, asked.cookie);
     assert.is((await post(b, '/api/passkeys', made, renewed.cookie)).status, 200);
     const twice = await post(b, '/api/passkeys', made, renewed.cookie);
-    assert.is(twice.body.error?.code, 'PANEL_WRONG_PASSKEY', 'the same answer makes no second one');
+    assert.is(
+      twice.body.error?.code,
+      'PANEL_WRONG_PASSKEY',
+      'a replayed response does not register a second passkey',
+    );
     const second = await post(b, '/api/session', { name: 'li.na', password: PASSWORD });
     const options = await post(a, '/api/session/passkey/options', {}, second.cookie);
     const response = device.logIn(options.body.challenge ?? '', PLACE);
@@ -64,19 +71,19 @@ spec('what one node has begun, another ends:', (it) => {
     assert.is(opened.body.state, 'open');
   });
 
-  it('a password that somebody chooses in place of the one that he was given', async () => {
+  it('change a password', async () => {
     const pair = await openPair();
     const { a, b } = pair;
     const { cookie } = await begin(pair);
     const fresh = { old: PASSWORD, password: 'quite another horse and staple' };
     const changed = await post(b, '/api/session/password', fresh, cookie);
     assert.is((await post(a, '/api/session', undefined, changed.cookie)).body.state, 'open');
-    assert.is(a.identity.options.book.findByName('li.na')?.revision, 3, 'a has asked for it');
+    assert.is(a.identity.options.book.findByName('li.na')?.revision, 3, 'node a has refreshed the account');
   });
 });
 
-spec('a session that was ended at one node', (it) => {
-  it('does not go on by a renewal at another that has not heard of it', async () => {
+spec('session revoked on one node', (it) => {
+  it('is not revived by a renewal on a node that has not seen the revocation', async () => {
     const pair = await openPair();
     const { a, b } = pair;
     const { cookie } = await begin(pair);
@@ -86,7 +93,7 @@ spec('a session that was ended at one node', (it) => {
     a.identity.revokeAll(account, account.accountId);
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
     const renewed = await post(b, '/api/session/renew', {}, cookie);
-    assert.is(renewed.body.state, 'open', 'b does not know better');
+    assert.is(renewed.body.state, 'open', 'node b has not seen the revocation yet');
     await b.identity.options.book.refresh();
     const states = [a, b].map((panel) => post(panel, '/api/session', undefined, renewed.cookie));
     assert.equal(
@@ -95,7 +102,7 @@ spec('a session that was ended at one node', (it) => {
     );
   });
 
-  it('does not begin by a second factor for which the password was right before', async () => {
+  it('is not revived by completing 2FA for a password that was checked before the revocation', async () => {
     const pair = await openPair();
     const { a, b } = pair;
     const { key } = await begin(pair);
@@ -107,29 +114,29 @@ spec('a session that was ended at one node', (it) => {
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
     a.identity.revokeAll(account, account.accountId);
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
-    const opened = await post(b, '/api/session/totp', { code: codeOf(key, b) }, second.cookie);
-    assert.is(opened.body.state, 'open', 'b does not know better');
+    const opened = await post(b, '/api/session/totp', { code: totpCodeOf(key, b) }, second.cookie);
+    assert.is(opened.body.state, 'open', 'node b has not seen the revocation yet');
     await b.identity.options.book.refresh();
     assert.is((await post(b, '/api/session', undefined, opened.cookie)).body.state, 'none');
   });
 });
 
-spec('what was begun', (it) => {
-  it('is worth nothing in another login', async () => {
+spec('pending authentication step', (it) => {
+  it('cannot be used in another login', async () => {
     const { a, b } = await openPair();
     const second = await post(a, '/api/session/first', FIRST);
     const enrolled = await post(a, '/api/session/totp/enrol', {}, second.cookie);
     const { key = '' } = enrolled.body;
     const step = enrolled.cookie.split('; ').find((one) => one.startsWith('__Host-wardline-step')) ?? '';
     const give = async (cookie: string): Promise<string | undefined> =>
-      (await post(b, '/api/session/totp', { code: codeOf(key, b) }, cookie)).body.error?.code;
+      (await post(b, '/api/session/totp', { code: totpCodeOf(key, b) }, cookie)).body.error?.code;
     const other = await post(a, '/api/session', { name: 'li.na', password: PASSWORD });
     assert.is(await give(`${other.cookie}; ${step}`), 'PANEL_WRONG_CODE');
     assert.is(await give(second.cookie), 'PANEL_WRONG_CODE');
     assert.is(await give(enrolled.cookie), undefined);
   });
 
-  it('is over after five minutes', async () => {
+  it('expires after five minutes', async () => {
     const pair = await openPair();
     const { cookie } = await begin(pair);
     const asked = await post(pair.a, '/api/passkeys/options', {}, cookie);
@@ -139,7 +146,7 @@ spec('what was begun', (it) => {
     assert.is(late.body.error?.code, 'PANEL_WRONG_PASSKEY');
   });
 
-  it('goes on without a store, as far as nothing has to be written', async () => {
+  it('completes without the store if nothing has to be written', async () => {
     const pair = await openPair();
     const { a, b } = pair;
     const { key } = await begin(pair);
@@ -147,7 +154,7 @@ spec('what was begun', (it) => {
     await Promise.all([a, b].map(({ clock }) => clock.advance(30_000)));
     a.store.isAway = true;
     const second = await post(a, '/api/session', { name: 'li.na', password: PASSWORD });
-    const opened = await post(b, '/api/session/totp', { code: codeOf(key, b) }, second.cookie);
+    const opened = await post(b, '/api/session/totp', { code: totpCodeOf(key, b) }, second.cookie);
     assert.is((await post(a, '/api/session', undefined, opened.cookie)).body.state, 'open');
   });
 });

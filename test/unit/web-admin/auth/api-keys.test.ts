@@ -1,28 +1,28 @@
-/** Keys of programs, and the passkeys of people. */
+/** Tests API keys and passkey removal. */
 import { openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const PROGRAM = { name: 'his', displayName: 'HIS', roles: ['integration'], departments: ['reception'] };
+const API_CLIENT = { name: 'his', displayName: 'HIS', roles: ['integration'], departments: ['reception'] };
 
-interface House {
+interface Fixture {
   readonly panel: OpenedPanel;
   readonly admin: string;
   readonly accountId: string;
 }
 
-async function openHouse(): Promise<House> {
+async function openFixture(): Promise<Fixture> {
   const panel = await openPanel();
   const admin = await panel.logIn(['securityAdministrator']);
   const made = await panel.server.inject({
     method: 'POST',
     url: '/api/accounts',
     headers: panel.headers(admin),
-    payload: PROGRAM,
+    payload: API_CLIENT,
   });
   return { panel, admin, accountId: made.json<{ accountId: string }>().accountId };
 }
 
-async function makeKey({ panel, admin, accountId }: House): Promise<string> {
+async function makeKey({ panel, admin, accountId }: Fixture): Promise<string> {
   const url = `/api/accounts/${accountId}/key`;
   const made = await panel.server.inject({ method: 'POST', url, headers: panel.headers(admin) });
   return made.json<{ key: string }>().key;
@@ -34,24 +34,25 @@ async function statusOf(panel: OpenedPanel, key: string, url: string, payload?: 
   return (await panel.server.inject({ method, url, headers, ...(payload ? { payload } : {}) })).statusCode;
 }
 
-spec('a program', (it) => {
-  it('sees the site and its own departments with a key, and may do nothing of people', async () => {
-    const house = await openHouse();
-    const key = await makeKey(house);
+spec('API client', (it) => {
+  it('reads the site state and its own departments with an API key, but cannot use user-only endpoints', async () => {
+    const fixture = await openFixture();
+    const key = await makeKey(fixture);
     assert.match(key, /^wardline_[\w-]{43}$/);
-    const asks = (url: string, payload?: object): Promise<number> => statusOf(house.panel, key, url, payload);
+    const asks = (url: string, payload?: object): Promise<number> =>
+      statusOf(fixture.panel, key, url, payload);
     assert.is(await asks('/api/live'), 200);
     assert.is(await asks('/api/calls/search', { from: 0, to: 9, limit: 5 }), 200);
-    assert.is(house.panel.filters.at(-1)?.department, 'reception');
+    assert.is(fixture.panel.filters.at(-1)?.department, 'reception');
     assert.is(await asks('/api/accounts'), 403);
     assert.is(await asks('/api/passkeys/options', {}), 401);
-    assert.not.match(JSON.stringify([house.panel.store.entries, house.panel.logged]), new RegExp(key));
+    assert.not.match(JSON.stringify([fixture.panel.store.entries, fixture.panel.logged]), new RegExp(key));
   });
 
-  it('is shut out by a new key, by none, and by an account that may do more', async () => {
-    const house = await openHouse();
-    const { panel, admin, accountId } = house;
-    const [first, second] = [await makeKey(house), await makeKey(house)];
+  it('loses access when its key is replaced or deleted, or its account gains other roles', async () => {
+    const fixture = await openFixture();
+    const { panel, admin, accountId } = fixture;
+    const [first, second] = [await makeKey(fixture), await makeKey(fixture)];
     assert.equal(
       [await statusOf(panel, first, '/api/live'), await statusOf(panel, second, '/api/live')],
       [401, 200],
@@ -74,22 +75,22 @@ spec('a program', (it) => {
     assert.is(await statusOf(panel, second, '/api/live'), 401);
   });
 
-  it('that had a password before uses its key all the same', async () => {
-    const house = await openHouse();
-    const { panel, admin, accountId } = house;
+  it('can use its key even if the account has an assigned password', async () => {
+    const fixture = await openFixture();
+    const { panel, admin, accountId } = fixture;
     await panel.server.inject({
       method: 'PATCH',
       url: `/api/accounts/${accountId}`,
       headers: panel.headers(admin),
       payload: { revision: 1, password: 'correct horse battery staple' },
     });
-    assert.is(await statusOf(panel, await makeKey(house), '/api/live'), 200);
+    assert.is(await statusOf(panel, await makeKey(fixture), '/api/live'), 200);
   });
 
-  it('whose account may do more has its open streams ended', async () => {
-    const house = await openHouse();
-    const { panel, admin, accountId } = house;
-    await makeKey(house);
+  it('has its open streams ended when its account gains other roles', async () => {
+    const fixture = await openFixture();
+    const { panel, admin, accountId } = fixture;
+    await makeKey(fixture);
     await panel.server.inject({
       method: 'PATCH',
       url: `/api/accounts/${accountId}`,
@@ -100,21 +101,21 @@ spec('a program', (it) => {
     assert.ok(book.isRevoked([accountId], panel.clock.wallMs()));
   });
 
-  it('alone needs no password', async () => {
-    const { panel, admin } = await openHouse();
+  it('is the only kind of account that needs no password', async () => {
+    const { panel, admin } = await openFixture();
     const made = await panel.server.inject({
       method: 'POST',
       url: '/api/accounts',
       headers: panel.headers(admin),
-      payload: { ...PROGRAM, name: 'li.na', roles: ['operations'] },
+      payload: { ...API_CLIENT, name: 'li.na', roles: ['operations'] },
     });
     assert.match(made.body, /PANEL_WEAK_PASSWORD/);
   });
 
-  it('says of a caller what it has heard, and how certain it is', async () => {
-    const house = await openHouse();
-    const { panel } = house;
-    const key = await makeKey(house);
+  it('submits recognised caller speech with a confidence value', async () => {
+    const fixture = await openFixture();
+    const { panel } = fixture;
+    const key = await makeKey(fixture);
     panel.answers.set('calls', [
       {
         callId: 'c-1',
@@ -137,10 +138,10 @@ spec('a program', (it) => {
   });
 });
 
-spec('a passkey that is lost', (it) => {
+spec('lost passkey', (it) => {
   const passkey = (id: string) => ({ id, publicKey: '', counter: 0, name: id, addedWallMs: 0 });
 
-  it('is removed by its owner, but not when it is the only second factor', async () => {
+  it('can be removed by its owner unless it is the only 2FA method', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
     const [account] = panel.identity.options.book.accounts;

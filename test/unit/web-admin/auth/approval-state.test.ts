@@ -46,8 +46,8 @@ function outcome(state: ApprovalStateName, event: ApprovalEvent): string {
   return step.refusal ?? step.record.state;
 }
 
-spec('an approval by a second person', (it) => {
-  it('goes through the whole matrix of states and events as it is drawn', () => {
+spec('approval state machine', (it) => {
+  it('follows the diagram for the whole matrix of states and events', () => {
     for (const name of Object.keys(EVENTS) as (keyof typeof EVENTS)[]) {
       assert.is(outcome('pending', EVENTS[name]), OF_PENDING[name], name);
       assert.is(outcome('expired', EVENTS[name]), 'expired', name);
@@ -56,13 +56,13 @@ spec('an approval by a second person', (it) => {
     }
   });
 
-  it('says who decided when and why, in a later revision', () => {
+  it('records the decider, time and note in a new revision', () => {
     const { record } = nextApprovalState(PENDING, EVENTS.approveByOther, 2000.7);
     const { revision, decidedBy, decidedWallMs, decisionNote } = record ?? PENDING;
     assert.equal([revision, decidedBy, decidedWallMs, decisionNote], [2, 'wang', 2000, 'yes']);
   });
 
-  it('is expired at the very moment that its time is over', () => {
+  it('expires exactly at its deadline', () => {
     assert.is(approvalStateOf(PENDING, 4999), 'pending');
     assert.is(approvalStateOf(PENDING, 5000), 'expired');
     assert.is(approvalStateOf({ ...PENDING, state: 'approved' }, 9000), 'approved');

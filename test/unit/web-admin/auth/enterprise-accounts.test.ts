@@ -1,24 +1,24 @@
 import type { SignIn } from '../../../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../../../../web-admin/errors.js';
-import type { HousePerson, HouseSignInPort } from '../../../../web-admin/auth/enterprise-port.js';
-import { FakeHouseDirectory } from '../../../support/panel/fake-house-directory.js';
-import { HOUSE_GROUPS } from '../../../support/panel/house-contract.js';
+import type { ExternalUser, SsoPort } from '../../../../web-admin/auth/enterprise-port.js';
+import { FakeEnterpriseDirectory } from '../../../support/panel/fake-enterprise-directory.js';
+import { DIRECTORY_GROUPS } from '../../../support/panel/directory-contract.js';
 import { openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const [OPERATIONS, SYSTEM, SECURITY] = HOUSE_GROUPS.map(({ group }) => group) as [string, string, string];
+const [OPERATIONS, SYSTEM, SECURITY] = DIRECTORY_GROUPS.map(({ group }) => group) as [string, string, string];
 
 const SETTINGS = {
   ldap: {
     groups: [
-      { group: OPERATIONS, roles: ['callTaker'], departments: ['reception'] },
+      { group: OPERATIONS, roles: ['agent'], departments: ['reception'] },
       { group: SYSTEM, roles: ['systemAdministrator'], departments: [] },
       { group: SECURITY, roles: ['securityAdministrator'], departments: [] },
     ],
   },
   oidc: {
     names: { zh: '统一登录', en: 'Hospital login' },
-    groups: [{ group: 'nurses', roles: ['callTaker'], departments: ['reception'] }],
+    groups: [{ group: 'nurses', roles: ['agent'], departments: ['reception'] }],
   },
 } as unknown as SignIn;
 
@@ -49,9 +49,9 @@ async function post(panel: OpenedPanel, url: string, payload?: object, cookie?: 
 const logIn = (panel: OpenedPanel, name: string, password = `right of ${name}`): Promise<Answer> =>
   post(panel, '/api/session', { name, password });
 
-/** With a local account, as every site has from its first minute on. */
-async function open(): Promise<{ readonly panel: OpenedPanel; readonly directory: FakeHouseDirectory }> {
-  const directory = new FakeHouseDirectory();
+/** Opens a panel with an enterprise directory and one local account, which every site has after setup. */
+async function open(): Promise<{ readonly panel: OpenedPanel; readonly directory: FakeEnterpriseDirectory }> {
+  const directory = new FakeEnterpriseDirectory();
   const panel = await openPanel({ house: { settings: SETTINGS, directory } });
   await panel.logIn(['securityAdministrator']);
   return { panel, directory };
@@ -59,22 +59,22 @@ async function open(): Promise<{ readonly panel: OpenedPanel; readonly directory
 
 const accountOf = (panel: OpenedPanel, name: string) => panel.identity.options.book.findByName(name);
 
-spec('somebody of the directory of the hospital', (it) => {
-  it('gets an account with the rights of his groups at his first login, and has to enrol a second factor', async () => {
+spec('enterprise directory user', (it) => {
+  it("gets an account with the roles of the user's groups at first login, and must enrol in 2FA", async () => {
     const { panel, directory } = await open();
     directory.members.set(SYSTEM, []);
     const { state, cookie } = await logIn(panel, 'li.na');
     assert.is(state, 'second');
     const account = accountOf(panel, 'li.na');
-    assert.equal([account?.roles, account?.departments], [['callTaker'], ['reception']]);
+    assert.equal([account?.roles, account?.departments], [['agent'], ['reception']]);
     assert.is(account?.passwordHash, undefined);
     assert.is((await post(panel, '/api/session/totp/enrol', {}, cookie)).status, 200);
   });
 
-  it('has the rights of today, not those of the first login', async () => {
+  it('has roles updated from the directory at every login', async () => {
     const { panel, directory } = await open();
     await logIn(panel, 'li.na');
-    assert.equal(accountOf(panel, 'li.na')?.roles, ['callTaker', 'systemAdministrator']);
+    assert.equal(accountOf(panel, 'li.na')?.roles, ['agent', 'systemAdministrator']);
     directory.members.set(OPERATIONS, []);
     await logIn(panel, 'li.na');
     assert.equal(accountOf(panel, 'li.na')?.roles, ['systemAdministrator']);
@@ -82,13 +82,13 @@ spec('somebody of the directory of the hospital', (it) => {
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_NO_ROLE');
   });
 
-  it('is never two of the three administrators, whatever the groups say', async () => {
+  it('is rejected if the groups would combine two of the three administrator roles', async () => {
     const { panel } = await open();
     assert.is((await logIn(panel, 'wang')).code, 'PANEL_ROLES_SEPARATED');
     assert.is(accountOf(panel, 'wang'), undefined);
   });
 
-  it('does not get in when disabled here, and his password and rights are not changed here', async () => {
+  it('can be disabled locally, but the password and roles cannot be changed locally', async () => {
     const { panel } = await open();
     await logIn(panel, 'li.na');
     const admin = await panel.logIn(['securityAdministrator']);
@@ -105,7 +105,7 @@ spec('somebody of the directory of the hospital', (it) => {
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_WRONG_LOGIN');
   });
 
-  it('logs in without a quorum when nothing has changed, and not for the first time', async () => {
+  it('can log in without a quorum if the account is unchanged, but not for the first time', async () => {
     const { panel } = await open();
     await logIn(panel, 'li.na');
     panel.store.isAway = true;
@@ -114,8 +114,8 @@ spec('somebody of the directory of the hospital', (it) => {
   });
 });
 
-spec('a local account', (it) => {
-  it('never waits for the directory: it is not asked', async () => {
+spec('local account', (it) => {
+  it('logs in without querying the directory', async () => {
     const { panel, directory } = await open();
     directory.isAway = true;
     const [local] = panel.identity.options.book.accounts;
@@ -126,26 +126,26 @@ spec('a local account', (it) => {
     assert.equal([other.status, other.code], [503, 'PANEL_DIRECTORY_AWAY']);
   });
 
-  it('is the first of a site: until then nobody comes in by the directory', async () => {
-    const directory = new FakeHouseDirectory();
+  it('must exist before any directory user can log in', async () => {
+    const directory = new FakeEnterpriseDirectory();
     const panel = await openPanel({ house: { settings: SETTINGS, directory } });
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_WRONG_LOGIN');
     assert.equal(directory.asked, []);
   });
 
-  it('is guessed at no faster by many guesses at once', async () => {
+  it('is rate-limited even when guesses arrive concurrently', async () => {
     const { panel } = await open();
     const [local] = panel.identity.options.book.accounts;
     const guesses = Array.from({ length: 50 }, () => logIn(panel, local?.name ?? '', 'wrong'));
     const codes = (await Promise.all(guesses)).map(({ code }) => code);
     const judged = codes.filter((code) => code === 'PANEL_WRONG_LOGIN').length;
-    assert.ok(judged <= 6, `${String(judged)} guesses were judged`);
+    assert.ok(judged <= 6, `${String(judged)} guesses were verified`);
   });
 });
 
 const PENDING = { state: 's', nonce: 'n', verifier: 'v' };
 
-function signInPage(person: Partial<HousePerson>): HouseSignInPort {
+function signInPage(person: Partial<ExternalUser>): SsoPort {
   return {
     begin: async (backUrl) => ({ url: `https://login.example/?to=${backUrl}`, pending: PENDING }),
     finish: async (url, pending) => {
@@ -163,7 +163,7 @@ function signInPage(person: Partial<HousePerson>): HouseSignInPort {
   };
 }
 
-async function openWithPage(person: Partial<HousePerson> = {}): Promise<OpenedPanel> {
+async function openWithPage(person: Partial<ExternalUser> = {}): Promise<OpenedPanel> {
   const panel = await openPanel({ house: { settings: SETTINGS, signIn: signInPage(person) } });
   await panel.logIn(['securityAdministrator']);
   return panel;
@@ -174,25 +174,25 @@ async function comeBack(panel: OpenedPanel, query = '?code=right&state=s'): Prom
   return post(panel, '/api/session/house/answer', { query }, begun.cookie);
 }
 
-spec('the sign-in page of the hospital', (it) => {
-  it('takes the place of the password, and of the second factor when it has asked for one itself', async () => {
+spec('single sign-on', (it) => {
+  it('replaces the password, and also 2FA if the identity provider has performed it', async () => {
     assert.is((await comeBack(await openWithPage())).state, 'second');
     assert.is((await comeBack(await openWithPage({ hasSecondFactor: true }))).state, 'open');
   });
 
-  it('opens nothing in a browser that has not begun it, nor with an answer that is not right', async () => {
+  it('rejects a callback from a browser that did not start the flow, or with an invalid code', async () => {
     const panel = await openWithPage();
     const query = '?code=right&state=s';
     assert.is((await post(panel, '/api/session/house/answer', { query })).code, 'PANEL_SIGN_IN_REFUSED');
     assert.is((await comeBack(panel, '?code=other&state=s')).code, 'PANEL_SIGN_IN_REFUSED');
   });
 
-  it('makes nobody somebody else: people are known by their subject, and names of others are taken', async () => {
+  it('identifies users by subject and rejects a user name that belongs to another account', async () => {
     const panel = await openWithPage({ name: 'someone-0' });
     assert.is((await comeBack(panel)).code, 'PANEL_NAME_TAKEN');
   });
 
-  it('is on the login page where there is one', async () => {
+  it('is offered on the login page only when configured', async () => {
     const viewOf = async (panel: OpenedPanel) =>
       (await panel.server.inject({ url: '/api/session' })).json<{ signInPage?: { zh: string } }>().signInPage;
     assert.is((await viewOf(await openWithPage()))?.zh, '统一登录');

@@ -3,7 +3,11 @@ import { openLog } from '../../../../cluster/base/log.js';
 import { refusalOf } from '../../../../cluster/store/refusal.js';
 import { RqliteIdentity } from '../../../../cluster/store/identity/rqlite-identity.js';
 import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
-import { IdentityBook, mergeApprovals, mergeRevocations } from '../../../../web-admin/auth/identity-cache.js';
+import {
+  IdentityCache,
+  mergeApprovals,
+  mergeRevocations,
+} from '../../../../web-admin/auth/identity-cache.js';
 import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
 import { assert, spec } from '../../../support/spec.js';
 
@@ -23,15 +27,15 @@ const approval = (approvalId: string, revision: number): ApprovalRecord => ({
   decisionNote: null,
 });
 
-spec('what two nodes know of people', (it) => {
-  it('of an approval is the later word, whoever has it', () => {
+spec('merging identity data from two nodes', (it) => {
+  it('keeps the higher revision of an approval', () => {
     const [early, late] = [approval('x', 1), approval('x', 2)];
     assert.equal(mergeApprovals([late], [early]), [late]);
     assert.equal(mergeApprovals([early], [late]), [late]);
     assert.is(mergeApprovals([approval('x', 1)], [approval('y', 1)]).length, 2);
   });
 
-  it('of a revocation is the stricter one', () => {
+  it('keeps the later cut-off time of a revocation', () => {
     const [early, late] = [1, 2].map((beforeWallMs) => ({ subject: 'li', beforeWallMs }));
     if (early === undefined || late === undefined) throw new Error('two are made');
     assert.equal(mergeRevocations([late], [early]), [late]);
@@ -39,11 +43,11 @@ spec('what two nodes know of people', (it) => {
   });
 });
 
-spec('what has been ended', (it) => {
-  it('is remembered as long as a session can live, and of a whole account always: a wall board has no last hour', async () => {
+spec('revocations', (it) => {
+  it('are kept for the maximum session lifetime, and indefinitely for a whole account because wall board sessions do not expire', async () => {
     const clock = new FakeClock();
     const store = new FakeIdentityStore();
-    const book = new IdentityBook({
+    const book = new IdentityCache({
       store,
       clock,
       log: openLog({ name: 'test', destination: { write: () => undefined } }),
@@ -74,15 +78,18 @@ spec('what has been ended', (it) => {
   });
 });
 
-spec('a store that does not say who may log in', (it) => {
-  /** @returns level of each line in the log */
+spec('identity cache when the store fails', (it) => {
+  /**
+   * Refreshes the cache against a failing store for `forMs`.
+   * @returns The level of each log line.
+   */
   async function levelsOf(problem: string, forMs: number): Promise<readonly unknown[]> {
     const clock = new FakeClock();
     const lines: string[] = [];
     const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
     const refused = refusalOf('SELECT json FROM accounts', problem);
     const store = { execute: () => Promise.reject(refused), query: () => Promise.reject(refused) };
-    const book = new IdentityBook({
+    const book = new IdentityCache({
       store: new RqliteIdentity({ store, clock, deadlineMs: 1 }),
       file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
       clock,
@@ -95,11 +102,11 @@ spec('a store that does not say who may log in', (it) => {
     return lines.map((line) => (JSON.parse(line) as { readonly level: unknown }).level);
   }
 
-  it('is told once, as trouble, when it stays so', async () => {
+  it('logs one warning for a persistent error', async () => {
     assert.equal(await levelsOf('disk I/O error', 60_000), ['warn']);
   });
 
-  it('is no trouble while it elects a leader, or gets its tables', async () => {
+  it('logs nothing during a short leader election or schema creation', async () => {
     assert.equal(await levelsOf('no such table: accounts', 8000), []);
   });
 });

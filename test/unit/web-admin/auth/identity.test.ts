@@ -1,17 +1,17 @@
 import { ABSOLUTE_MS, IDLE_MS } from '../../../../web-admin/auth/session-tokens.js';
 import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { codeOf, post, type Answer } from '../../../support/panel/visit.js';
+import { totpCodeOf, post, type PanelResponse } from '../../../support/panel/visit.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'Li.Na', displayName: '李娜', password: PASSWORD };
 
-/** The first account, up to its session. */
+/** Creates the first account and completes its login. */
 async function begin(panel: OpenedPanel): Promise<{ readonly cookie: string; readonly key: string }> {
   const second = await post(panel, '/api/session/first', FIRST);
   const { body, cookie } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
   const key = body.key ?? '';
-  const opened = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, cookie);
+  const opened = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, cookie);
   assert.is(opened.body.state, 'open');
   return { cookie: opened.cookie, key };
 }
@@ -19,8 +19,8 @@ async function begin(panel: OpenedPanel): Promise<{ readonly cookie: string; rea
 const stateOf = async (panel: OpenedPanel, cookie: string): Promise<string | undefined> =>
   (await post(panel, '/api/session', undefined, cookie)).body.state;
 
-spec('the way into the panel', (it) => {
-  it('begins with the one-time code, a password and an authenticator, and ends logged in', async () => {
+spec('setup and login', (it) => {
+  it('creates the first account with the one-time code, a password and TOTP, and logs it in', async () => {
     const panel = await openPanel();
     assert.is((await post(panel, '/api/session')).body.isFirst, true);
     const { cookie } = await begin(panel);
@@ -30,7 +30,7 @@ spec('the way into the panel', (it) => {
     assert.is((await post(panel, '/api/session')).body.isFirst, false);
   });
 
-  it('is made once: neither the code nor another first account counts afterwards', async () => {
+  it('rejects the one-time code once the first account exists', async () => {
     const panel = await openPanel();
     await begin(panel);
     const again = await post(panel, '/api/session/first', { ...FIRST, name: 'second' });
@@ -38,7 +38,7 @@ spec('the way into the panel', (it) => {
     assert.is(again.body.error?.code, 'PANEL_NOT_FIRST');
   });
 
-  it("does not wait until this node's copy of the store has the account", async () => {
+  it('does not wait for the local replica of the store to have the new account', async () => {
     const panel = await openPanel();
     const { book } = panel.identity.options;
     panel.store.oldCopy = [];
@@ -47,10 +47,10 @@ spec('the way into the panel', (it) => {
     assert.is(account?.revision, 2);
     panel.store.oldCopy = account === undefined ? [] : [{ ...account, revision: 1 }];
     await book.refresh();
-    assert.is(book.accounts[0]?.revision, 2, 'an older copy takes nothing back');
+    assert.is(book.accounts[0]?.revision, 2, 'a stale replica does not roll the account back');
   });
 
-  it('is closed for a wrong code, and says so at the field for a short password', async () => {
+  it('rejects a wrong one-time code, and reports a short password as a field error', async () => {
     const panel = await openPanel();
     const wrong = await post(panel, '/api/session/first', { ...FIRST, code: 'WRONG' });
     assert.is(wrong.body.error?.code, 'PANEL_WRONG_FIRST_CODE');
@@ -61,7 +61,7 @@ spec('the way into the panel', (it) => {
     );
   });
 
-  it('is locked for the desk alone where somebody guesses at the code', async () => {
+  it('locks out only the client address that guesses the one-time code', async () => {
     const panel = await openPanel();
     const codes = async (remoteAddress: string, code: string): Promise<readonly (string | undefined)[]> => {
       const answers: (string | undefined)[] = [];
@@ -73,7 +73,7 @@ spec('the way into the panel', (it) => {
           remoteAddress,
           payload: { ...FIRST, code },
         });
-        answers.push(answer.json<Answer['body']>().error?.code);
+        answers.push(answer.json<PanelResponse['body']>().error?.code);
       }
       return answers;
     };
@@ -81,7 +81,7 @@ spec('the way into the panel', (it) => {
     assert.is((await codes('10.77.0.67', FIRST_CODE))[0], undefined);
   });
 
-  it('takes no password that is known or has the name of its owner, and the code is still good', async () => {
+  it('rejects a common password or one that contains the user name, without consuming the one-time code', async () => {
     const panel = await openPanel();
     for (const password of ['1q2w3e4r5t6y', 'passwordpassword', 'Wardline-2026', 'li.na20261218']) {
       const { status, body } = await post(panel, '/api/session/first', { ...FIRST, password });
@@ -94,7 +94,7 @@ spec('the way into the panel', (it) => {
     await begin(panel);
   });
 
-  it('leads whoever was given a password to one of his own, and no further before', async () => {
+  it('requires an assigned password to be changed before anything else is allowed', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const given = { name: 'wang.fang', password: 'given by somebody else' };
@@ -102,7 +102,7 @@ spec('the way into the panel', (it) => {
     assert.is((await post(panel, '/api/accounts', { ...given, ...fields }, cookie)).status, 200);
     const second = await post(panel, '/api/session', given);
     const { body, cookie: begun } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
-    const opened = await post(panel, '/api/session/totp', { code: codeOf(body.key ?? '', panel) }, begun);
+    const opened = await post(panel, '/api/session/totp', { code: totpCodeOf(body.key ?? '', panel) }, begun);
     const look = async (cookieOfHis = opened.cookie): Promise<number> => {
       const headers = panel.headers(cookieOfHis);
       return (await panel.server.inject({ url: '/api/live', headers })).statusCode;
@@ -112,16 +112,16 @@ spec('the way into the panel', (it) => {
     assert.is(
       passkey.body.error?.code,
       'PANEL_PASSWORD_GIVEN',
-      'whoever has given it would have a key that stays',
+      'otherwise the administrator who set the password could register a lasting passkey',
     );
-    const choose = (password: string): Promise<Answer> =>
+    const choose = (password: string): Promise<PanelResponse> =>
       post(panel, '/api/session/password', { old: given.password, password }, opened.cookie);
     assert.is((await choose(given.password)).body.error?.code, 'PANEL_WEAK_PASSWORD');
     const chosen = await choose('my own and nobody knows it');
     assert.equal([chosen.status, await look(chosen.cookie)], [200, 200]);
   });
 
-  it('needs the second factor: a right password alone opens nothing', async () => {
+  it('does not open a session on a correct password alone', async () => {
     const panel = await openPanel();
     await begin(panel);
     const second = await post(panel, '/api/session', { name: 'LI.NA', password: PASSWORD });
@@ -132,22 +132,22 @@ spec('the way into the panel', (it) => {
     assert.is(
       enrol.body.error?.code,
       'PANEL_BAD_REQUEST',
-      'no second authenticator is enrolled beside the first',
+      'a second authenticator cannot be enrolled during login',
     );
   });
 
-  it('takes each code of an authenticator once', async () => {
+  it('accepts each TOTP code only once', async () => {
     const panel = await openPanel();
     const { key } = await begin(panel);
     const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
-    const used = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const used = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, second.cookie);
     assert.is(used.body.error?.code, 'PANEL_WRONG_CODE');
     await panel.clock.advance(30_000);
-    const fresh = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const fresh = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, second.cookie);
     assert.is(fresh.body.state, 'open');
   });
 
-  it('says the same of a wrong name and a wrong password, and locks after five', async () => {
+  it('returns the same error for a wrong name and a wrong password, and locks after five failures', async () => {
     const panel = await openPanel();
     await begin(panel);
     const codes: (string | undefined)[] = [];
@@ -161,7 +161,7 @@ spec('the way into the panel', (it) => {
     );
     assert.is(codes[6], 'PANEL_LOCKED');
     const right = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
-    assert.is(right.status, 429, 'the right one has to wait, too');
+    assert.is(right.status, 429, 'the correct password is also rejected during the lockout');
     await panel.clock.advance(31_000);
     assert.is(
       (await post(panel, '/api/session', { name: 'li.na', password: PASSWORD })).body.state,
@@ -169,7 +169,7 @@ spec('the way into the panel', (it) => {
     );
   });
 
-  it('stays locked for an address where somebody guesses at others and logs in as himself meanwhile', async () => {
+  it("does not reset an address's failure count for other accounts on a successful login", async () => {
     const panel = await openPanel();
     const { key } = await begin(panel);
     const guess = async (from: number, to: number): Promise<string | undefined> => {
@@ -183,14 +183,14 @@ spec('the way into the panel', (it) => {
     assert.is(await guess(1, 20), 'PANEL_WRONG_LOGIN');
     await panel.clock.advance(30_000);
     const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
-    const own = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const own = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, second.cookie);
     assert.is(own.body.state, 'open');
     assert.is(await guess(21, 32), 'PANEL_LOCKED');
   });
 });
 
-spec('a session', (it) => {
-  it('ends after half an hour in which nobody renews it', async () => {
+spec('session', (it) => {
+  it('expires after 30 minutes without a renewal', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     await panel.clock.advance(IDLE_MS - 30_000);
@@ -200,7 +200,7 @@ spec('a session', (it) => {
     assert.is(await stateOf(panel, renewed.cookie), 'open');
   });
 
-  it('ends after twelve hours whatever happens', async () => {
+  it('expires after twelve hours even if it is renewed', async () => {
     const panel = await openPanel();
     let { cookie } = await begin(panel);
     for (let passedMs = 0; passedMs < ABSOLUTE_MS - IDLE_MS / 2; passedMs += IDLE_MS / 2) {
@@ -212,7 +212,7 @@ spec('a session', (it) => {
     assert.is(await stateOf(panel, cookie), 'none');
   });
 
-  it('of a wall board goes on for days while it is renewed; that of an auditor does not', async () => {
+  it('can be renewed for days by a wall board, but not by other roles', async () => {
     const panel = await openPanel();
     const passDays = async (roles: readonly string[]): Promise<string | undefined> => {
       let cookie = await panel.logIn(roles);
@@ -227,7 +227,7 @@ spec('a session', (it) => {
     assert.is(await passDays(['wallBoard', 'operations']), 'none');
   });
 
-  it('of a wall board is over when its account gets other rights', async () => {
+  it('is revoked when a wall board account gets other roles', async () => {
     const panel = await openPanel();
     const cookies = [await panel.logIn(['wallBoard']), await panel.logIn(['securityAdministrator'])];
     const [board] = panel.identity.options.book.accounts;
@@ -242,7 +242,7 @@ spec('a session', (it) => {
     assert.equal(await Promise.all(cookies.map((cookie) => stateOf(panel, cookie))), ['none', 'open']);
   });
 
-  it('is over for every copy of its token once it is logged out', async () => {
+  it('is invalid for every copy of its token after logout', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     await panel.server.inject({ method: 'DELETE', url: '/api/session', headers: panel.headers(cookie) });
@@ -250,18 +250,18 @@ spec('a session', (it) => {
     assert.is(panel.store.revocations.length > 0, true);
   });
 
-  it('goes on without a quorum, and people log in without one', async () => {
+  it('stays valid without a quorum, and new logins succeed', async () => {
     const panel = await openPanel();
     const { cookie, key } = await begin(panel);
     panel.store.isAway = true;
     await panel.clock.advance(60_000);
     assert.is(await stateOf(panel, cookie), 'open');
     const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
-    const opened = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const opened = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, second.cookie);
     assert.is(opened.body.state, 'open');
   });
 
-  it('of an account that was disabled, or whose sessions were ended, is over at once', async () => {
+  it("ends immediately when the account's sessions are revoked", async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const admin = await panel.logIn(['securityAdministrator']);
@@ -273,12 +273,12 @@ spec('a session', (it) => {
     assert.is(await stateOf(panel, admin), 'open');
   });
 
-  it('ends with a new password everywhere but where it was changed', async () => {
+  it('ends on a password change, except in the browser that made the change', async () => {
     const panel = await openPanel();
     const { cookie, key } = await begin(panel);
     await panel.clock.advance(30_000);
     const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
-    const other = await post(panel, '/api/session/totp', { code: codeOf(key, panel) }, second.cookie);
+    const other = await post(panel, '/api/session/totp', { code: totpCodeOf(key, panel) }, second.cookie);
     const halfWay = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
     const body = { old: PASSWORD, password: 'quite another horse and staple' };
     const wrong = await post(panel, '/api/session/password', { ...body, old: 'not that one' }, cookie);
@@ -290,10 +290,10 @@ spec('a session', (it) => {
     assert.is(changed.status, 200);
     const states = [changed, other, halfWay].map((one) => stateOf(panel, one.cookie));
     assert.equal(await Promise.all(states), ['open', 'none', 'none']);
-    assert.is(await stateOf(panel, cookie), 'none', 'a copy of the token from before is worth nothing');
+    assert.is(await stateOf(panel, cookie), 'none', 'the previous token is invalid');
   });
 
-  it('ends all others of the account when it is told to, and none of anybody else', async () => {
+  it("can revoke the account's other sessions without affecting other accounts", async () => {
     const panel = await openPanel();
     const [own, colleague] = [await panel.logIn(['operations']), await panel.logIn(['operations'])];
     const { headers, cookies } = await panel.server.inject({
@@ -307,7 +307,7 @@ spec('a session', (it) => {
     assert.equal(await Promise.all(states), ['open', 'none', 'open']);
   });
 
-  it('makes no passkey and removes none once the login is ten minutes old', async () => {
+  it('cannot add or remove a passkey more than ten minutes after login', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const ask = async (): Promise<readonly (string | undefined)[]> => {
@@ -320,7 +320,7 @@ spec('a session', (it) => {
     assert.equal(await ask(), ['PANEL_LOGIN_TOO_OLD', 'PANEL_LOGIN_TOO_OLD']);
   });
 
-  it('with a token that somebody has changed is none', async () => {
+  it('is rejected if its token has been tampered with', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const [head = '', payload = '', sign = ''] = cookie.split('.');

@@ -22,12 +22,12 @@ const ACCOUNT: AccountRecord = {
 async function register(device: SoftwareAuthenticator): Promise<AccountRecord> {
   const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
   const made = await webAuthnPasskeys.findRegistered(device.register(challenge, PLACE), challenge, PLACE);
-  assert.ok(made !== undefined, 'the passkey is taken');
+  assert.ok(made !== undefined, 'the passkey is accepted');
   return { ...ACCOUNT, passkeys: [{ ...made, name: 'phone', addedWallMs: 0 }] };
 }
 
-spec('a passkey', (it) => {
-  it('is registered once and opens from then on', async () => {
+spec('passkey', (it) => {
+  it('can be registered and then used to log in', async () => {
     const device = new SoftwareAuthenticator();
     const account = await register(device);
     const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
@@ -37,7 +37,7 @@ spec('a passkey', (it) => {
     );
   });
 
-  it('opens nothing with another challenge, from another site, or as a key that is not of the account', async () => {
+  it('is rejected with a different challenge, from another origin, or when it does not belong to the account', async () => {
     const device = new SoftwareAuthenticator();
     const account = await register(device);
     const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
@@ -51,7 +51,7 @@ spec('a passkey', (it) => {
     assert.is(await isLogin(null), false);
   });
 
-  it('has to ask for a finger or a PIN: who only holds the device is nobody', async () => {
+  it('requires user verification by fingerprint or PIN', async () => {
     const careless = new SoftwareAuthenticator({ isVerifying: false });
     const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
     const answer = careless.register(challenge, PLACE);

@@ -4,8 +4,8 @@ import { assert, assertRejects, spec } from '../../../support/spec.js';
 
 const PASSWORD = 'only-for-once';
 
-spec('the only security administrator, who has lost his phone', (it) => {
-  it('logs in with a new password and enrols again, and his sessions are over', async () => {
+spec('resetAccount', (it) => {
+  it('sets a temporary password, clears 2FA, revokes sessions and writes an audit entry', async () => {
     const { identity, store, clock, logIn } = await openPanel();
     await logIn(['securityAdministrator']);
     const [before] = store.accounts.values();

@@ -1,4 +1,4 @@
-/** Nodes are upgraded one after the other: tokens of the release before come in until their sessions are over. */
+/** Nodes are upgraded one at a time, so tokens from the previous release must be accepted until their sessions end. */
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { SessionTokens } from '../../../../web-admin/auth/session-tokens.js';
@@ -24,15 +24,15 @@ function openTokens() {
   return { tokens, clock, signAsBefore };
 }
 
-spec('a token of a session', (it) => {
-  it('of the release before is valid since the login, however often it was renewed', async () => {
+spec('session token', (it) => {
+  it('is treated as valid since login if the previous release issued it, regardless of renewals', async () => {
     const { tokens, signAsBefore } = openTokens();
     const times = { ims: WALL_MS, sms: WALL_MS - 7_200_000, exp: WALL_MS / 1000 + 60 };
     const found = await tokens.find('session', signAsBefore({ sub: 'li', sid: 's', rev: 3, ...times }));
     assert.is(found?.validSinceWallMs, WALL_MS - 7_200_000);
   });
 
-  it('says since when it is valid, apart from when it was issued', async () => {
+  it('carries a valid-since time that is separate from its issue time', async () => {
     const { tokens } = openTokens();
     const subject = { accountId: 'li', sessionId: 's', revision: 1, startedWallMs: WALL_MS - 2000 };
     const validSinceOf = async (token: Promise<string>): Promise<number | undefined> =>

@@ -10,8 +10,8 @@ import { assert, spec } from '../../../support/spec.js';
 
 const KEY = Buffer.from('12345678901234567890');
 
-spec('one-time passwords by time', (it) => {
-  it('are those of RFC 6238 appendix B', () => {
+spec('TOTP', (it) => {
+  it('matches the test vectors of RFC 6238 appendix B', () => {
     const vectors = [
       [59, '94287082'],
       [1_111_111_109, '07081804'],
@@ -23,7 +23,7 @@ spec('one-time passwords by time', (it) => {
     for (const [seconds, code] of vectors) assert.is(totpCode(KEY, totpStepOf(seconds * 1000), 8), code);
   });
 
-  it('are those of RFC 4226 appendix D by their counter', () => {
+  it('matches the counter-based test vectors of RFC 4226 appendix D', () => {
     const codes = ['755224', '287082', '359152', '969429', '338314'];
     assert.equal(
       codes.map((_, counter) => totpCode(KEY, counter)),
@@ -31,7 +31,7 @@ spec('one-time passwords by time', (it) => {
     );
   });
 
-  it('may be one step early or late, and no more', () => {
+  it('accepts a drift of one time step and no more', () => {
     const key = encodeBase32(KEY);
     const atMs = 1_800_000_000_000;
     const step = totpStepOf(atMs);
@@ -46,13 +46,13 @@ spec('one-time passwords by time', (it) => {
     assert.is(findTotpStep(key, '12345', atMs), undefined);
   });
 
-  it('have keys in base 32 as in RFC 4648 section 10', () => {
+  it('encodes secrets in base32 as in RFC 4648 section 10', () => {
     assert.is(encodeBase32(Buffer.from('foobar')), 'MZXW6YTBOI');
     assert.is(Buffer.from(decodeBase32('mzxw6ytboi')).toString(), 'foobar');
     assert.throws(() => decodeBase32('a1'), /A to Z and 2 to 7/);
   });
 
-  it('are told to an authenticator as it reads them', () => {
+  it('builds an otpauth URI for authenticator apps', () => {
     const uri = new URL(totpUri('ABC', 'wang.fang', 'Wardline box'));
     assert.is(uri.protocol, 'otpauth:');
     assert.is(uri.searchParams.get('secret'), 'ABC');

@@ -5,19 +5,19 @@ import { openPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 import { makeFolder } from '../../../support/store/make-folder.js';
 
-spec('the panel that asks itself whether it answers', (it) => {
+spec('panel health self-check', (it) => {
   for (const [what, days] of [
     ['of the hospital', 2],
     ['that has ended', -1],
   ] as const)
-    it(`does so with a certificate ${what}`, async (t) => {
+    it(`succeeds with a certificate ${what}`, async (t) => {
       const { server } = await openPanel({ tls: makeHospitalCertificate(makeFolder(t), days) });
       t.defer(() => server.close());
       await server.listen({ host: '127.0.0.1', port: 0 });
       assert.ok(await answersHealthz((server.server.address() as AddressInfo).port));
     });
 
-  it('says no when nobody answers', async () => {
+  it('fails when nothing is listening', async () => {
     assert.not.ok(await answersHealthz(1));
   });
 });

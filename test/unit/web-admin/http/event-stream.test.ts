@@ -1,4 +1,6 @@
-/** The stream of the picture over a real connection, which may come from another node or lead to a machine that is gone. */
+/**
+ * Tests the snapshot event stream over real connections, including clients that come from another node or stop reading.
+ */
 import { get, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { streamsMaxOf } from '../../../../web-admin/http/event-stream.js';
@@ -40,8 +42,8 @@ async function read(panel: OpenedPanel, port: number, cookie: string, last?: str
   return { response, text: () => text, isClosed: () => isClosed };
 }
 
-spec('the stream of the picture', (it) => {
-  it('begins with all of it for a page that comes from another node, whatever it has heard there', async (t) => {
+spec('snapshot stream route', (it) => {
+  it('sends the full snapshot to a client from another node, ignoring its Last-Event-ID', async (t) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']), '4711');
@@ -51,7 +53,7 @@ spec('the stream of the picture', (it) => {
     reader.response.destroy();
   });
 
-  it('is not begun for a page that has gone while its session was looked at', async (t) => {
+  it('does not start for a client that disconnected during authentication', async (t) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const cookie = await panel.logIn(['operations']);
@@ -67,10 +69,10 @@ spec('the stream of the picture', (it) => {
       };
     };
     const findSession = identity.findSession.bind(identity);
-    const goOn: (() => void)[] = [];
+    const resumers: (() => void)[] = [];
     identity.findSession = (token) =>
       new Promise((resolve) => {
-        goOn.push(() => {
+        resumers.push(() => {
           resolve(findSession(token));
         });
       });
@@ -81,24 +83,24 @@ spec('the stream of the picture', (it) => {
       agent: false,
       headers: panel.headers(cookie),
     }).on('error', () => undefined);
-    await waitFor('the session is looked at', () => goOn.length === 1);
+    await waitFor('the session check has started', () => resumers.length === 1);
     request.destroy();
     await waitFor('the connection is closed', async () => (await countConnections(panel)) === 0);
     identity.findSession = findSession;
-    goOn[0]?.();
+    resumers[0]?.();
     const reader = await read(panel, port, cookie);
     await waitFor('the picture', () => reader.text().includes('event: picture'));
-    assert.is(listening, 1, 'of the second alone');
+    assert.is(listening, 1, 'only the second client is subscribed');
     reader.response.destroy();
     await waitFor('nobody listens', () => listening === 0);
   });
 
-  it('has room for all pages of a site at one node, each seat twice', () => {
+  it('allows two streams per seat for the whole site on one node', () => {
     assert.ok(streamsMaxOf(212) >= 2 * 212);
-    assert.ok(streamsMaxOf(0) > 0, 'whoever knows no seats yet shows the site all the same');
+    assert.ok(streamsMaxOf(0) > 0, 'streams are allowed before any seats are known');
   });
 
-  it('is over at once for whoever asks for its head alone', async () => {
+  it('ends a HEAD request immediately', async () => {
     const panel = await openPanel();
     const headers = panel.headers(await panel.logIn(['operations']));
     const answer = await panel.server.inject({ method: 'HEAD', url: '/api/stream', headers });
@@ -106,7 +108,7 @@ spec('the stream of the picture', (it) => {
     assert.match(String(answer.headers['content-type']), /^text\/event-stream/);
   });
 
-  it('ends for a machine that takes nothing any more', async (t) => {
+  it('closes the connection of a client that stops reading', async (t) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']));
@@ -125,6 +127,6 @@ spec('the stream of the picture', (it) => {
     panel.live.stop();
     await panel.clock.advance(30_000);
     reader.response.resume();
-    await waitFor('it is closed', () => reader.isClosed() || notYet(reader.text().length));
+    await waitFor('the connection is closed', () => reader.isClosed() || notYet(reader.text().length));
   });
 });

@@ -1,4 +1,4 @@
-/** Bad input into any form: the answer names the field and says what to write instead. Made of the contract. */
+/** Checks, for every form in the API contract, that invalid input gets an error that names the field and the fix. */
 import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
 import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
 import { ROLES } from '../../../../firmware-config/schema/roles.js';
@@ -15,13 +15,13 @@ interface Answered {
 }
 
 const endpointOf = (key: ContractKey): Endpoint => CONTRACT[key];
-/** Other nodes send no forms, and a file has no fields. */
+/** Excludes node-to-node endpoints and file uploads, which have no form fields. */
 const isForm = (key: ContractKey): boolean => {
   const { body, access, consumes } = endpointOf(key);
   return body !== undefined && consumes === undefined && access !== 'peer';
 };
 
-/** The cookie of somebody who may send the form: behind the password, or behind both steps. */
+/** Returns a cookie that may call the endpoint: a password-only login or a full session, as required. */
 async function logInFor(panel: OpenedPanel, key: ContractKey): Promise<string> {
   const session = await panel.logIn(ROLES);
   if (endpointOf(key).access !== 'second') return session;
@@ -36,9 +36,9 @@ async function logInFor(panel: OpenedPanel, key: ContractKey): Promise<string> {
   return `${second?.name ?? ''}=${second?.value ?? ''}`;
 }
 
-spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
+spec('request field validation', { deadlineMs: 60_000 }, (it) => {
   for (const key of (Object.keys(CONTRACT) as ContractKey[]).filter(isForm))
-    it(`${key}: each wrong one is named with its fix`, async () => {
+    it(`${key}: names each invalid field and its fix`, async () => {
       const panel = await openPanel();
       const cookie = await logInFor(panel, key);
       const { properties = {}, required = [] } = endpointOf(key).body as Schema;
@@ -53,7 +53,7 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
         assert.is(answer.statusCode, 400, answer.body);
         return new Map(answer.json<Answered>().error?.fields?.map((one) => [one.path, one.fix]));
       };
-      // Of a type that the field does not have.
+      // Returns a value of the wrong type for the field.
       const wrongOf = (schema: object): unknown =>
         'type' in schema && schema.type === 'object' ? 'text' : {};
       const wrong = await fieldsOf(
@@ -72,7 +72,7 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
       assert.is(missing.get('unknown'), 'Remove it.');
     });
 
-  it('are not made to fit: text is no number, no yes or no, and nothing is not left out', async () => {
+  it('does not coerce body fields between strings, numbers, booleans and null', async () => {
     const panel = await openPanel();
     const headers = panel.headers(await panel.logIn(['operations']));
     const pathsOf = async (url: string, payload: object): Promise<readonly string[]> => {
@@ -90,7 +90,7 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
     assert.equal(await pathsOf('/api/nodes/a/drain', { isDraining: 1 }), ['isDraining']);
   });
 
-  it('of an address are text, and numbers all the same', async () => {
+  it('parses numbers in path and query parameters', async () => {
     const panel = await openPanel();
     const headers = panel.headers(await panel.logIn(['operations']));
     panel.answers.set('activateRouting', {});
@@ -109,7 +109,7 @@ spec('the fields of every form', { deadlineMs: 60_000 }, (it) => {
       assert.is(await statusOf(version, insteadOf), 400, `${version} ${insteadOf}`);
   });
 
-  it('are named as well when only the server knows what is wrong', async () => {
+  it('names the field for errors that only the handler can detect', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['securityAdministrator']);
     const [taken] = panel.identity.options.book.accounts;

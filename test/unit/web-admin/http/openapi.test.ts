@@ -1,4 +1,4 @@
-/** The description for programs, which make their clients of it. */
+/** Tests the OpenAPI description, from which integrators generate clients. */
 import { renderApiPage } from '../../../../web-admin/http/api-page.js';
 import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
 import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
@@ -22,7 +22,7 @@ async function readDescription(): Promise<Description> {
   return (await panel.server.inject({ url: '/api/openapi.json', headers })).json<Description>();
 }
 
-/** Cells of the table of one route. */
+/** Returns the table rows that document one route, as text. */
 function rowsOf(key: ContractKey): readonly string[] {
   const [, section = ''] = renderApiPage('').split(`<h2>${key}</h2>`);
   return [...(section.split('</section>')[0] ?? '').matchAll(/<tr>(.*?)<\/tr>/g)].map(([, row = '']) =>
@@ -30,8 +30,8 @@ function rowsOf(key: ContractKey): readonly string[] {
   );
 }
 
-spec('the description for people', (it) => {
-  it('has the fields of a body of several shapes, and those of the answer', () => {
+spec('API reference page', (it) => {
+  it('lists the fields of a union request body and of the response', () => {
     const rows = rowsOf('POST /api/seat').join();
     for (const field of ['kind  body  login', 'pin  body', 'kind  body  logout', 'outcome  answer  string'])
       assert.match(rows, field);
@@ -39,13 +39,13 @@ spec('the description for people', (it) => {
   });
 });
 
-spec('the description for programs', (it) => {
-  it('says of every route what it answers with, and that errors are JSON', async () => {
+spec('OpenAPI description', (it) => {
+  it("gives every route's response type, and JSON for errors", async () => {
     const { paths } = await readDescription();
     for (const [key, endpoint] of Object.entries<Endpoint>(CONTRACT)) {
       const [method = '', path = ''] = key.split(' ');
       const { responses } = paths[path.replaceAll(/:(\w+)/g, '{$1}')]?.[method.toLowerCase()] ?? {};
-      const told = Object.entries(responses ?? {}).map(([status, { content }]) => [
+      const actual = Object.entries(responses ?? {}).map(([status, { content }]) => [
         status,
         Object.keys(content).join(),
       ]);
@@ -54,11 +54,11 @@ spec('the description for programs', (it) => {
         ['4XX', 'application/json'],
         ['5XX', 'application/json'],
       ];
-      assert.equal(told, wanted, key);
+      assert.equal(actual, wanted, key);
     }
   });
 
-  it('says of every route how to prove who asks, and of every change which header it takes', async () => {
+  it("gives every route's authentication scheme, and the header required on mutating requests", async () => {
     const { components, paths } = await readDescription();
     const schemesOf = (path: string, method: string): readonly string[] =>
       paths[path]?.[method]?.security.flatMap((one) => Object.keys(one)) ?? ['no such route'];
@@ -71,8 +71,8 @@ spec('the description for programs', (it) => {
     for (const [path, methods] of Object.entries(paths))
       for (const [method, { parameters = [] }] of Object.entries(methods)) {
         const header = parameters.find((one) => one.in === 'header');
-        const told = header === undefined ? undefined : [header.name, header.required];
-        assert.equal(told, method === 'get' ? undefined : ['x-wardline', true], `${method} ${path}`);
+        const actual = header === undefined ? undefined : [header.name, header.required];
+        assert.equal(actual, method === 'get' ? undefined : ['x-wardline', true], `${method} ${path}`);
       }
   });
 });

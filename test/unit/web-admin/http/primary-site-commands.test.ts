@@ -1,4 +1,4 @@
-/** The host name of the panel may lead to any node, the DR site among them (continuity rule 26). */
+/** The panel's host name may resolve to any node, including the DR site (continuity rule 26). */
 import type { NodeSnapshot } from '../../../../web-admin/site-state/node-snapshot.js';
 import { EMPTY_CONTROL, FRESH, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -12,7 +12,10 @@ const snapshot = async (nodeId: string): Promise<NodeSnapshot> => ({
   control: EMPTY_CONTROL as unknown as NodeSnapshot['control'],
 });
 
-/** @param peer of the nodes that answer */
+/**
+ * Opens a panel on the given node and polls its peers once.
+ * @param peer Returns the snapshots of the other nodes; without it they are unreachable.
+ */
 async function openAt(nodeId: string, peer?: typeof snapshot): Promise<OpenedPanel> {
   const panel = await openPanel({ nodeId, ...(peer === undefined ? {} : { peer }) });
   panel.live.start();
@@ -21,24 +24,27 @@ async function openAt(nodeId: string, peer?: typeof snapshot): Promise<OpenedPan
   return panel;
 }
 
-/** @returns who was ordered */
-async function orderTest(panel: OpenedPanel): Promise<string | undefined> {
+/**
+ * Requests a test call.
+ * @returns The node and service that received the command.
+ */
+async function requestTestCall(panel: OpenedPanel): Promise<string | undefined> {
   const headers = panel.headers(await panel.logIn(['operations']));
   const payload = { number: '+861065129120', trunk: 'telecom' };
   await panel.server.inject({ method: 'POST', url: '/api/test-calls', headers, payload });
   return panel.orders.find(({ method }) => method === 'runTestCall')?.service;
 }
 
-spec('a page that is served by the DR site', (it) => {
-  it('has calls and seats ordered at the house, as long as a node of it answers', async () => {
-    assert.is(await orderTest(await openAt('d', snapshot)), 'a calls');
-    assert.is(await orderTest(await openAt('d')), 'calls');
-    assert.is(await orderTest(await openAt('b', snapshot)), 'calls');
+spec('panel served by the DR site', (it) => {
+  it('forwards call and seat commands to the primary site while one of its nodes responds', async () => {
+    assert.is(await requestTestCall(await openAt('d', snapshot)), 'a calls');
+    assert.is(await requestTestCall(await openAt('d')), 'calls');
+    assert.is(await requestTestCall(await openAt('b', snapshot)), 'calls');
   });
 });
 
-spec('a dry run', (it) => {
-  it('that was begun at one node is read at another; of several the latest', async () => {
+spec('routing dry run', (it) => {
+  it('can be read on any node, which returns the latest one', async () => {
     const panel = await openAt('a', snapshot);
     const headers = panel.headers(await panel.logIn(['operations']));
     const read = async (): Promise<unknown> =>

@@ -1,8 +1,8 @@
-import type { CallRecord } from '../../../../cluster/store/cdr/cdr-read-port.js';
+import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.js';
 import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
 import { configErrors } from '../../../../firmware-config/errors.js';
 import type { AuditEntryView } from '../../../../web-admin/features/accounts/api.js';
-import type { LivePicture } from '../../../../web-admin/site-state/site-snapshot.js';
+import type { SiteSnapshot } from '../../../../web-admin/site-state/site-snapshot.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 
@@ -29,12 +29,12 @@ const NEW = {
   name: 'wang.fang',
   displayName: '王芳',
   password: 'a long password',
-  roles: ['callTaker'],
+  roles: ['agent'],
   departments: ['reception'],
 };
 
 spec('accounts', (it) => {
-  it('are made by the security administrator, and are never shown with a secret', async () => {
+  it('are created by the security administrator and never returned with secrets', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     assert.is((await send(panel, 'POST', '/api/accounts', admin, NEW)).status, 200);
@@ -44,21 +44,21 @@ spec('accounts', (it) => {
     assert.is((await send(panel, 'POST', '/api/accounts', admin, NEW)).code, 'PANEL_NAME_TAKEN');
   });
 
-  it('of whoever gives rights, or watches, have no other role but to read', async () => {
+  it('cannot combine the security or audit administrator role with any but a read-only role', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     const make = async (...roles: string[]): Promise<string | undefined> => {
       const name = roles.join('-').slice(0, 30);
       return (await send(panel, 'POST', '/api/accounts', admin, { ...NEW, name, roles })).code;
     };
-    for (const role of ['operations', 'dutyManager', 'complianceOfficer', 'callTaker'])
+    for (const role of ['operations', 'dutyManager', 'complianceOfficer', 'agent'])
       for (const other of ['securityAdministrator', 'auditAdministrator'])
         assert.is(await make(role, other), 'PANEL_ROLES_SEPARATED', `${role} ${other}`);
     assert.is(await make('auditor', 'auditAdministrator'), undefined);
     assert.is(await make('systemAdministrator', 'operations'), undefined);
   });
 
-  it('keep what the first account has for setting up the site, until its roles are changed', async () => {
+  it('let the first account keep its setup roles until its roles are changed', async () => {
     const panel = await openPanel();
     const first = await panel.logIn(['securityAdministrator', 'operations', 'dutyManager']);
     const [own] = panel.identity.options.book.accounts;
@@ -70,7 +70,7 @@ spec('accounts', (it) => {
     assert.is((await change({ revision: 2, roles: ['securityAdministrator'] })).status, 200);
   });
 
-  it('never combine two of the three administrators, when they are made or later', async () => {
+  it('never combine two of the three administrator roles, on creation or update', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     const both = { ...NEW, roles: ['systemAdministrator', 'auditAdministrator'] };
@@ -84,7 +84,7 @@ spec('accounts', (it) => {
     assert.is((await send(panel, 'PATCH', url, admin, { revision: 1, roles })).code, 'PANEL_ROLES_SEPARATED');
   });
 
-  it('are not changed over a change that was not seen, nor left without anybody who gives rights', async () => {
+  it('reject a stale revision and the removal of the last security administrator', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     const [own] = panel.identity.options.book.accounts;
@@ -98,7 +98,7 @@ spec('accounts', (it) => {
       );
   });
 
-  it('leave in the audit who has changed them, and only what was changed, before and after', async () => {
+  it('record the actor and the old and new values of changed fields in the audit log', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     const { body } = await send(panel, 'POST', '/api/accounts', admin, NEW);
@@ -110,10 +110,10 @@ spec('accounts', (it) => {
       .body as unknown as readonly AuditEntryView[];
     const entry = read.find(({ action }) => action === 'accountChanged');
     assert.equal([entry?.actorName, entry?.subject], ['Someone', 'wang.fang']);
-    assert.equal(entry?.detail, { roles: 'supervisor', rolesBefore: 'callTaker', password: 'new' });
+    assert.equal(entry?.detail, { roles: 'supervisor', rolesBefore: 'agent', password: 'new' });
   });
 
-  it('are read in the audit page by page, and no entry is lost between two of one millisecond', async () => {
+  it('have a paginated audit log that loses no entries with the same timestamp', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['auditor']);
     panel.store.entries.length = 0;
@@ -128,7 +128,7 @@ spec('accounts', (it) => {
     assert.equal(read.map(({ subject }) => subject).sort(), ['1', '2', '3', '4', '5']);
   });
 
-  it('cannot be changed without a quorum, and whoever tries is told so', async () => {
+  it('cannot be changed without a quorum, and return an error that says so', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
     panel.store.isAway = true;
@@ -139,9 +139,9 @@ spec('accounts', (it) => {
 
 spec('approvals', (it) => {
   const REQUEST = { kind: 'general', subject: 'open the archive', reason: 'a court asks', hours: 1 };
-  const ISLAND = { ...REQUEST, kind: 'endIsland', subject: 'a' };
+  const ISLAND = { ...REQUEST, kind: 'endIsolation', subject: 'a' };
 
-  it('take two persons, work without a quorum, and leave an entry for each step', async () => {
+  it('require two users, work without a quorum, and audit each step', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
     panel.store.isAway = true;
@@ -160,7 +160,7 @@ spec('approvals', (it) => {
     assert.equal([subject, reason, requestedBy], [REQUEST.subject, REQUEST.reason, 'Someone']);
   });
 
-  it('can be read when they are years old, page by page, and without a store as far as they are known', async () => {
+  it('are paginated back to old entries, and are served from the cache without the store', async () => {
     const panel = await openPanel();
     await send(panel, 'POST', '/api/approvals', await panel.logIn(['dutyManager']), REQUEST);
     await panel.clock.advance(9 * 24 * 3_600_000);
@@ -178,19 +178,19 @@ spec('approvals', (it) => {
     panel.store.isAway = true;
     assert.equal(await read(), ['the second']);
     const older = await send(panel, 'GET', '/api/approvals?before=1', one);
-    assert.is(older.code, 'STORE_NO_LEADER', 'nobody is told that there were none');
+    assert.is(older.code, 'STORE_NO_LEADER', 'the error is not reported as an empty list');
   });
 
-  it('are told to whoever could give them, and what came of them to whoever asked', async () => {
+  it('are shown to eligible approvers, and their outcome to the requester', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
-    const other = await panel.logIn(['callTaker']);
+    const other = await panel.logIn(['agent']);
     const seenBy = async (cookie: string): Promise<readonly unknown[]> => {
-      const { approvals } = (await send(panel, 'GET', '/api/live', cookie)).body as unknown as LivePicture;
+      const { approvals } = (await send(panel, 'GET', '/api/live', cookie)).body as unknown as SiteSnapshot;
       return approvals.map(({ state }) => state);
     };
     const seen = async (): Promise<readonly unknown[]> => {
-      // One picture is for all who ask at once.
+      // Concurrent requests share one cached snapshot, so let it expire.
       await panel.clock.advance(200);
       return Promise.all([one, two, other].map(seenBy));
     };
@@ -202,7 +202,7 @@ spec('approvals', (it) => {
     assert.is((await send(panel, 'GET', '/api/approvals', other)).code, 'PANEL_NOT_ALLOWED');
   });
 
-  it('end an island: the node is told when the second person has said yes, and may be told again', async () => {
+  it('end isolation by notifying the node on approval, and can be retried if that fails', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
     const confirmed = (): readonly string[] =>
@@ -219,7 +219,7 @@ spec('approvals', (it) => {
     assert.equal(confirmed(), ['node', 'node']);
   });
 
-  it('are asked for and given by those whose work it is, each action by its own', async () => {
+  it('require the permission of their specific action, both to request and to decide', async () => {
     const panel = await openPanel();
     const [runs, gives] = [await panel.logIn(['operations']), await panel.logIn(['securityAdministrator'])];
     assert.is((await send(panel, 'POST', '/api/approvals', gives, REQUEST)).status, 200);
@@ -231,7 +231,7 @@ spec('approvals', (it) => {
     assert.is((await send(panel, 'POST', url, runs, { decision: 'withdraw' })).body['state'], 'withdrawn');
   });
 
-  it('are for what there is, and never given to what this release cannot carry out', async () => {
+  it('reject an unknown subject, and an action that this release cannot execute', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
     const unknown = await send(panel, 'POST', '/api/approvals', one, { ...ISLAND, subject: 'z' });
@@ -240,12 +240,12 @@ spec('approvals', (it) => {
     const [record] = panel.store.approvals;
     assert.ok(record !== undefined);
     const later = { ...record, approvalId: 'of-a-later-release', kind: 'promoteDr' };
-    panel.identity.options.book.learn({ approvals: [later] });
+    panel.identity.options.book.merge({ approvals: [later] });
     const url = '/api/approvals/of-a-later-release/decision';
     assert.is((await send(panel, 'POST', url, two, { decision: 'approve' })).code, 'PANEL_NOT_FOUND');
   });
 
-  it('are over after their time', async () => {
+  it('expire after their deadline', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
     const asked = await send(panel, 'POST', '/api/approvals', one, REQUEST);
@@ -263,7 +263,7 @@ spec('approvals', (it) => {
 });
 
 spec('settings', (it) => {
-  it('are activated in place of those that somebody has seen, and of no others', async () => {
+  it('are activated only if the expected version is still active', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
     panel.answers.set('activateSettings', { version: 5 });
@@ -282,7 +282,7 @@ spec('settings', (it) => {
     );
   });
 
-  it('that were activated are not said to have failed when the names in them cannot be read again', async () => {
+  it('report a successful activation even if the directory refresh afterwards fails', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
     panel.answers.set('activateSettings', { version: 5 });
@@ -292,13 +292,13 @@ spec('settings', (it) => {
     const { status } = await send(panel, 'POST', '/api/settings/versions/5/activate', cookie);
     assert.is(status, 200);
     const wang = { name: '王芳', departments: [], skills: [], language: 'zh' };
-    assert.is((await send(panel, 'POST', '/api/people/call-takers/1001', cookie, wang)).status, 200);
+    assert.is((await send(panel, 'POST', '/api/people/agents/1001', cookie, wang)).status, 200);
     assert.match(panel.logged.join(), /no answer within 800 ms/);
   });
 });
 
-spec('records of calls', (it) => {
-  const record = (callId: string, department: string | null): CallRecord => ({
+spec('CDRs', (it) => {
+  const record = (callId: string, department: string | null): Cdr => ({
     callId,
     node: 'a',
     generation: 1,
@@ -314,7 +314,7 @@ spec('records of calls', (it) => {
     waitedMs: null,
     talkedMs: null,
     seat: null,
-    callTaker: null,
+    agent: null,
     endReason: null,
     mos: null,
     recording: null,
@@ -322,13 +322,13 @@ spec('records of calls', (it) => {
   });
   const SEARCH = { from: 0, to: 10, limit: 10 };
 
-  it('are those of the own departments for a supervisor, in lists, one by one, and in the CSV', async () => {
+  it("are limited to a supervisor's own departments in searches, lookups and CSV exports", async () => {
     const panel = await openPanel();
     panel.records.push(record('mine', 'reception'), record('other', 'emergency'));
     const cookie = await panel.logIn(['supervisor'], ['reception']);
     const { body } = await send(panel, 'POST', '/api/calls/search', cookie, SEARCH);
     assert.equal(
-      (body as unknown as CallRecord[]).map(({ callId }) => callId),
+      (body as unknown as Cdr[]).map(({ callId }) => callId),
       ['mine'],
     );
     assert.is((await send(panel, 'GET', '/api/calls/mine', cookie)).status, 200);
@@ -340,7 +340,7 @@ spec('records of calls', (it) => {
     assert.not.match(csv.body, /other/);
   });
 
-  it('are also those of every department that has had the call, once in a list', async () => {
+  it('are visible to every department that handled the call, and listed only once', async () => {
     const panel = await openPanel();
     const steps = [{ kind: 'queued', detail: { department: 'reception' }, node: 'a', wallMs: 5 }];
     panel.records.push({ ...record('moved', 'emergency'), steps });
@@ -350,37 +350,37 @@ spec('records of calls', (it) => {
     assert.is((await send(panel, 'GET', '/api/calls/moved', ofFever)).code, 'PANEL_NOT_FOUND');
     const ofBoth = await panel.logIn(['supervisor'], ['reception', 'emergency']);
     const { body } = await send(panel, 'POST', '/api/calls/search', ofBoth, SEARCH);
-    assert.is((body as unknown as CallRecord[]).length, 1);
+    assert.is((body as unknown as Cdr[]).length, 1);
   });
 
-  it('of what somebody has dialled himself are for the departments that he works for', async () => {
+  it("show an agent's outbound calls to that agent's departments", async () => {
     const panel = await openPanel();
     const people = [
       { id: '1001', departments: ['reception'] },
       { id: '1002', departments: ['emergency'] },
     ];
-    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), callTakers: people });
+    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents: people });
     await panel.live.refreshDirectory();
     panel.records.push(
-      { ...record('own', null), callTaker: '1001' },
-      { ...record('other', null), callTaker: '1002' },
+      { ...record('own', null), agent: '1001' },
+      { ...record('other', null), agent: '1002' },
     );
     const cookie = await panel.logIn(['supervisor'], ['reception']);
     await send(panel, 'POST', '/api/calls/search', cookie, SEARCH);
     const ofNone = panel.filters.find(({ department }) => department === null);
-    assert.equal(ofNone?.handlers, { callTakers: ['1001'], seats: [] });
+    assert.equal(ofNone?.handlers, { agents: ['1001'], seats: [] });
     assert.is((await send(panel, 'GET', '/api/calls/own', cookie)).status, 200);
     assert.is((await send(panel, 'GET', '/api/calls/other', cookie)).code, 'PANEL_NOT_FOUND');
   });
 
-  it('are not looked for in a department that is not the own one', async () => {
+  it("are not queried for a department outside the user's scope", async () => {
     const panel = await openPanel();
-    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const cookie = await panel.logIn(['agent'], ['reception']);
     await send(panel, 'POST', '/api/calls/search', cookie, { ...SEARCH, department: 'emergency' });
     assert.equal(panel.filters, []);
   });
 
-  it('are found by a number however somebody writes it', async () => {
+  it('are found by number regardless of its formatting', async () => {
     const panel = await openPanel();
     const { numberPlan } = exampleRouting;
     panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), numberPlan });
@@ -394,7 +394,7 @@ spec('records of calls', (it) => {
     );
   });
 
-  it('put no number that is looked for into the log', async () => {
+  it('never write a searched number to the log', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
     await send(panel, 'POST', '/api/calls/search', cookie, { ...SEARCH, number: '13912345678' });

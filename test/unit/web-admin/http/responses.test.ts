@@ -1,12 +1,15 @@
 /** What the interface says of its answers is true; real ones are compared with it in the browser tests. */
 import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
 import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
-import { findEndpoint, findMisfits } from '../../../support/panel/find-misfits.js';
+import { findEndpoint, findSchemaMismatches } from '../../../support/panel/find-schema-mismatches.js';
 import { EMPTY_CONTROL, openPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
-/** WebAuthn describes the first two, and the nodes talk to each other in the last ones. */
+/**
+ * Endpoints with untyped responses: WebAuthn defines the passkey options, and the peer endpoints are internal to the
+ * nodes.
+ */
 const ANY_OBJECT = [
   'GET /api/peer/snapshot',
   'POST /api/passkeys/options',
@@ -14,7 +17,7 @@ const ANY_OBJECT = [
   'POST /api/session/passkey/options',
 ];
 
-/** Something in it may be anything. */
+/** Returns true if any part of the schema accepts arbitrary values. */
 function isOpen(schema: unknown): boolean {
   if (typeof schema !== 'object' || schema === null) return false;
   if (Array.isArray(schema)) return schema.some(isOpen);
@@ -27,33 +30,36 @@ function isOpen(schema: unknown): boolean {
   return !says || isAnyObject || parts.some(isOpen);
 }
 
-spec('answers of the interface', (it) => {
-  it('are described to the last field', () => {
+spec('API responses', (it) => {
+  it('have a schema for every field', () => {
     const open = KEYS.filter((key) => isOpen((CONTRACT[key] as Endpoint).response));
     assert.equal(open.sort(), ANY_OBJECT);
   });
 
-  it('are found out when they have another field, or lack one', async () => {
+  it('fail the schema check when a field is extra or missing', async () => {
     const panel = await openPanel();
     const headers = panel.headers(await panel.logIn(['operations']));
     const live = (await panel.server.inject({ url: '/api/live', headers })).json<Record<string, unknown>>();
-    assert.equal(findMisfits('GET /api/live', live), []);
+    assert.equal(findSchemaMismatches('GET /api/live', live), []);
     const { capacity, ...rest } = live;
     assert.ok(capacity !== undefined);
-    assert.match(findMisfits('GET /api/live', rest).join(), /capacity is missing/);
-    assert.match(findMisfits('GET /api/live', { ...live, colour: 'red' }).join(), /colour unknown key/);
+    assert.match(findSchemaMismatches('GET /api/live', rest).join(), /capacity is missing/);
+    assert.match(
+      findSchemaMismatches('GET /api/live', { ...live, colour: 'red' }).join(),
+      /colour unknown key/,
+    );
     const [node] = live['nodes'] as readonly object[];
     const odd = { ...live, nodes: [{ ...node, colour: 'red' }] };
-    assert.match(findMisfits('GET /api/live', odd).join(), /nodes\[0\]\.colour unknown key/);
+    assert.match(findSchemaMismatches('GET /api/live', odd).join(), /nodes\[0\]\.colour unknown key/);
   });
 
-  it('belong to the route that was asked', () => {
+  it('are matched to the requested endpoint', () => {
     assert.is(findEndpoint('POST', '/api/calls/search'), 'POST /api/calls/search');
     assert.is(findEndpoint('GET', '/api/calls/a-1'), 'GET /api/calls/:callId');
     assert.is(findEndpoint('GET', '/assets/index.js'), undefined);
   });
 
-  it('come through whole from a call control of another release, whatever it has more or less', async () => {
+  it('pass through unchanged from a call control of another release that has more or fewer fields', async () => {
     const panel = await openPanel();
     const headers = panel.headers(await panel.logIn(['operations']));
     const { trunks, ...known } = EMPTY_CONTROL['directory'] as Readonly<Record<string, unknown>>;

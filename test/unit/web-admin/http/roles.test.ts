@@ -6,7 +6,7 @@ import { ROLES } from '../../../../firmware-config/schema/roles.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
 
-/** What anybody may ask who reaches the port. A route that is added here is looked at twice. */
+/** Routes that need no authentication. Review any addition to this list carefully. */
 const PUBLIC = [
   'GET /api/session',
   'GET /api/status',
@@ -16,7 +16,7 @@ const PUBLIC = [
   'POST /api/session/house',
   'POST /api/session/house/answer',
 ];
-/** Not of the interface: the page itself. */
+/** Routes that serve pages and are not in the API contract. */
 const PAGES = ['GET /', 'GET /status', 'GET /api', 'GET /api/openapi.json'];
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
@@ -34,12 +34,12 @@ async function ask(panel: OpenedPanel, key: ContractKey, cookie?: string): Promi
   return answer.statusCode;
 }
 
-spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
-  it('public are those of the list and no other', () => {
+spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
+  it('only the listed routes are public', () => {
     assert.equal(KEYS.filter((key) => endpointOf(key).access === 'public').sort(), PUBLIC);
   });
 
-  it('the server has the routes of the contract, the page, and no other', async () => {
+  it('the server registers exactly the contract routes and the pages', async () => {
     const { server } = await openPanel();
     await server.ready();
     const found = server
@@ -52,7 +52,7 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
     assert.is(found.length, KEYS.length + PAGES.length);
   });
 
-  it('nobody who is not logged in gets past a route that is not public', async () => {
+  it('every non-public route rejects unauthenticated requests', async () => {
     const panel = await openPanel();
     for (const key of KEYS) {
       const isPublic = PUBLIC.includes(key);
@@ -63,26 +63,26 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
   });
 
   for (const role of ROLES)
-    it(`${role} gets past the routes that name it and no other`, async () => {
+    it(`${role} can access exactly the routes that list the role`, async () => {
       const panel = await openPanel();
       let cookie = await panel.logIn([role], ['reception']);
       for (const key of KEYS) {
         const { access } = endpointOf(key);
-        // Whoever gets past this one waits for ever.
+        // An authorised stream request never completes.
         if (key === 'GET /api/stream' && typeof access !== 'string' && access.includes(role)) continue;
         const status = await ask(panel, key, cookie);
         if (access === 'peer' || access === 'second') assert.is(status, 401, key);
         else if (typeof access !== 'string' && !access.includes(role)) assert.is(status, 403, key);
         else assert.ok(status !== 403 && (status !== 401 || access === 'public'), `${key} ${String(status)}`);
-        // Whoever logs out anywhere goes on with another token, if at all.
+        // These routes revoke the token, so log in again.
         if (key.startsWith('DELETE /api/session')) cookie = await panel.logIn([role], ['reception']);
       }
     });
 
-  it('a wall board gets the live picture, and nothing by which people are known', async () => {
+  it('a wall board gets the site snapshot but no personal data', async () => {
     const panel = await openPanel();
-    const callTakers = [{ id: '1001', name: '王芳', account: 'wang.fang' }];
-    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), callTakers });
+    const agents = [{ id: '1001', name: '王芳', account: 'wang.fang' }];
+    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents });
     await panel.live.refreshDirectory();
     const allowed = KEYS.filter((key) => isAllowed(endpointOf(key).access, ['wallBoard']));
     assert.equal(
@@ -98,10 +98,13 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
     assert.match(seen, /总机/);
     assert.not.match(seen, /wang\.fang|王芳/);
     const scope = callerScopeOf({ roles: ['wallBoard'], departments: ['reception'] });
-    assert.not.ok(isInScope(scope, 'reception'), 'no caller either, whatever its account says');
+    assert.not.ok(
+      isInScope(scope, 'reception'),
+      'a wall board sees no callers, regardless of its departments',
+    );
   });
 
-  it('the description of the interface is for those who are logged in', async () => {
+  it('the API documentation requires a login', async () => {
     const panel = await openPanel();
     const [viewer, program] = [await panel.logIn(['auditor']), await panel.logIn(['integration'])];
     for (const url of ['/api', '/api/openapi.json']) {
@@ -113,7 +116,7 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
     for (const key of KEYS) assert.ok(page.body.includes(`<h2>${key}</h2>`), key);
   });
 
-  it('an account with two roles gets past the routes of both', async () => {
+  it('an account with two roles can access the routes of both', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['auditor', 'operations']);
     assert.is(await ask(panel, 'GET /api/audit', cookie), 200);
@@ -121,9 +124,9 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
     assert.is(await ask(panel, 'POST /api/accounts', cookie), 403);
   });
 
-  it('what was refused is in the audit with who asked', async () => {
+  it('a rejected request is recorded in the audit log', async () => {
     const panel = await openPanel();
-    const cookie = await panel.logIn(['callTaker']);
+    const cookie = await panel.logIn(['agent']);
     await ask(panel, 'GET /api/audit', cookie);
     const [entry] = panel.store.entries;
     assert.is(entry?.action, 'notAllowed');
@@ -131,8 +134,8 @@ spec('every route and every role', { deadlineMs: 60_000 }, (it) => {
   });
 });
 
-spec('requests from elsewhere', (it) => {
-  it('are refused: without the header of the pages, with the origin of another site, or as a browser names them', async () => {
+spec('CSRF protection and cookies', (it) => {
+  it('rejects requests without the custom header, with a foreign Origin, or marked cross-site by the browser', async () => {
     const panel = await openPanel();
     const payload = { name: 'x', password: 'y' };
     const statusOf = async (headers: Record<string, string>): Promise<number> =>
@@ -160,11 +163,11 @@ spec('requests from elsewhere', (it) => {
     return [headers['set-cookie'] ?? []].flat().find((one) => one.startsWith('__Host-wardline=e')) ?? '';
   };
 
-  it('cookies are for this host over TLS, and for no script', async () => {
+  it('sets host-only, Secure, HttpOnly cookies', async () => {
     assert.match(await renew('operations'), /; Path=\/; HttpOnly; Secure; SameSite=Strict/);
   });
 
-  it('cookies end with the browser, but for that of a wall board: nobody is there to log it in again', async () => {
+  it('uses browser-session cookies, except for unattended wall boards', async () => {
     assert.not.match(await renew('operations'), /Max-Age/);
     assert.match(await renew('wallBoard'), /; Max-Age=1800;/);
   });

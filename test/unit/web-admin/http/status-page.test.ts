@@ -32,8 +32,8 @@ function withReport(
   return { ...STATUS, light, report: { ...STATUS.report, ...report } };
 }
 
-spec('the page', (it) => {
-  it('shows at once which node serves, in Chinese first, with its daemons', () => {
+spec('status page', (it) => {
+  it('shows the serving node and its daemons on load, in Chinese first', () => {
     const page = openPage(renderPage(STATUS, 'n'), () => STATUS);
     assert.is(page.element('light').dataset['light'], 'home');
     assert.is(page.element('zh').textContent, '节点 a 正在服务');
@@ -50,7 +50,7 @@ spec('the page', (it) => {
     assert.is(daemons[2]?.textContent, 'new-daemon constructor');
   });
 
-  it('follows a takeover without being loaded again', async () => {
+  it('follows a takeover without a reload', async () => {
     const node = { ...STATUS.node, id: 'b' };
     const page = openPage(renderPage(STATUS, 'n'), () => ({ ...STATUS, node, home: 'a', light: 'away' }));
     await page.refresh();
@@ -58,7 +58,7 @@ spec('the page', (it) => {
     assert.is(page.element('en').textContent, 'Node b has taken over the address of node a');
   });
 
-  it('says that the connection is lost, and recovers by itself', async () => {
+  it('shows a lost connection and recovers automatically', async () => {
     const answers: PanelStatus[] = [];
     const page = openPage(renderPage(STATUS, 'n'), () => answers[0]);
     await page.refresh();
@@ -69,7 +69,7 @@ spec('the page', (it) => {
     assert.is(page.element('light').dataset['light'], 'home');
   });
 
-  it('says since when there is no report', () => {
+  it('shows since when the node report has been missing', () => {
     const daemons = (status: PanelStatus): string =>
       openPage(renderPage(status, 'n'), () => status).element('daemons').textContent;
     assert.match(daemons(withReport({ state: 'stale' }, 'unknown')), /^自 2026.* 起没有报告/);
@@ -81,33 +81,33 @@ spec('the page', (it) => {
     assert.match(daemons(absent), /还没有报告 no report yet/);
   });
 
-  it('shows hostile text as text', () => {
+  it('escapes hostile text', () => {
     const status = withReport({
       sentence: HOSTILE,
       daemons: [{ name: HOSTILE, state: HOSTILE, detail: HOSTILE }],
     });
     const html = renderPage({ ...status, node: { ...status.node, id: HOSTILE } }, 'n');
-    assert.is(html.split('<script').length, 3, 'the two of ours and no other');
+    assert.is(html.split('<script').length, 3, "only the page's own two script elements exist");
     assert.is(html.split('</script>').length, 3);
     assert.not.match(html, /<img/);
     assert.is(openPage(html, () => undefined).element('said').textContent, HOSTILE);
   });
 
-  it('never makes markup out of data, and asks nobody outside', () => {
+  it('never builds markup from data and loads no external resources', () => {
     const html = renderPage(STATUS, 'n');
     assert.not.match(html, /innerHTML|outerHTML|insertAdjacent|document\.write|eval\(|\son[a-z]+=/);
     assert.not.match(html.replace('http://www.w3.org/2000/svg', ''), /https?:|src=|@import|url\(/);
   });
 });
 
-spec('text in the page', (it) => {
-  it('is the same after it was embedded as JSON', () => {
+spec('status page escaping', (it) => {
+  it('embeds JSON safely and without loss', () => {
     const value = { a: [HOSTILE, '<!--', ']]>'] };
     assert.not.match(embedJson(value), /[<\u2028\u2029]/);
     assert.equal(JSON.parse(embedJson(value)), value);
   });
 
-  it('keeps its meaning in HTML', () => {
+  it('escapes HTML special characters', () => {
     assert.is(escapeHtml(`<a href="x">&'`), '&lt;a href=&quot;x&quot;&gt;&amp;&#39;');
   });
 });

@@ -12,7 +12,7 @@ import { assert, spec, type TestContext } from '../../../support/spec.js';
 
 const WRITTEN_AT_MS = 1_700_000_000_000;
 
-/** Reads `text` as it was `ageMs` ago. */
+/** Writes `text` as the status file and reads it `ageMs` later. */
 async function readAged(t: Pick<TestContext, 'defer'>, text: string, ageMs: number): Promise<NodeStatus> {
   const folder = await mkdtemp(join(tmpdir(), 'panel-'));
   t.defer(() => rm(folder, { recursive: true }));
@@ -22,7 +22,7 @@ async function readAged(t: Pick<TestContext, 'defer'>, text: string, ageMs: numb
   return new FileStatusSource({ path, clock: new FakeClock({ wallMs: WRITTEN_AT_MS + ageMs }) }).read();
 }
 
-spec("the node's report", (it) => {
+spec('node status file', (it) => {
   const text = JSON.stringify({ sentence: 'all well', daemons: [{ name: 'keepalived', state: 'Up' }] });
 
   it('is fresh up to five seconds after it was written', async (t) => {
@@ -33,7 +33,7 @@ spec("the node's report", (it) => {
     });
   });
 
-  it('is stale afterwards, and also when the clock was set back behind it', async (t) => {
+  it('is stale after that, and when the clock has been set back to before it was written', async (t) => {
     const stale = { state: 'stale', reportedAtMs: WRITTEN_AT_MS };
     assert.equal(await readAged(t, text, REPORT_AGE_MS_MAX + 1), stale);
     assert.equal(await readAged(t, text, -3_600_000), stale);
@@ -44,13 +44,13 @@ spec("the node's report", (it) => {
     assert.equal(await source.read(), { state: 'absent' });
   });
 
-  it('that is cut off, empty or endless counts as not written', async (t) => {
+  it('is stale when it is truncated, empty or too long', async (t) => {
     for (const broken of [text.slice(0, -1), '', `{"sentence":"${'x'.repeat(300_000)}"}`]) {
       assert.is((await readAged(t, broken, 0)).state, 'stale');
     }
   });
 
-  it('that claims to be enormous is not read as a whole', async (t) => {
+  it('is not read in full when it is enormous', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'panel-'));
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'node-status.json');
@@ -64,8 +64,8 @@ spec("the node's report", (it) => {
   });
 });
 
-spec('the text of a report', (it) => {
-  it('is read as far as it is understood', () => {
+spec('parseNodeReport', (it) => {
+  it('keeps valid fields and drops the rest', () => {
     const report = parseNodeReport({
       sentence: 7,
       daemons: [
@@ -90,7 +90,7 @@ spec('the text of a report', (it) => {
     });
   });
 
-  it('may be anything at all', () => {
+  it('accepts arbitrary input', () => {
     for (const input of [
       null,
       undefined,
@@ -104,7 +104,7 @@ spec('the text of a report', (it) => {
     }
   });
 
-  it('tells the generation of an address, and who of those that only vote is there', () => {
+  it('reads address generations and the state of witness nodes', () => {
     const report = {
       serviceAddresses: [{ address: '10.77.0.11', isHeld: true, generation: 3 }],
       voters: [{ nodeId: 'w', isUp: false }, { isUp: true }],
@@ -112,7 +112,7 @@ spec('the text of a report', (it) => {
     assert.equal(parseNodeReport(report), { daemons: [], ...report, voters: [{ nodeId: 'w', isUp: false }] });
   });
 
-  it('is cut where it is longer than a page can show', () => {
+  it('truncates lists and strings that are too long to display', () => {
     const daemons = Array.from({ length: 1000 }, () => ({ name: 'n'.repeat(1000), state: 's'.repeat(1000) }));
     const report = parseNodeReport({ daemons });
     assert.is(report.daemons.length, 64);

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { FakeClock } from '../../../../cluster/base/clock.js';
-import { MachineWatch } from '../../../../web-admin/site-state/host-facts.js';
+import { MachineMonitor } from '../../../../web-admin/site-state/host-facts.js';
 import { assert, spec } from '../../../support/spec.js';
 
-spec('what wears out on a machine', (it) => {
-  it('is the disk, and certificates as those who connect are shown them; who does not answer is left out', async (t) => {
+spec('host monitor', (it) => {
+  it('reports disk usage and the certificates that clients are served, skipping ports that do not respond', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'machine-'));
     t.defer(() => rm(folder, { recursive: true }));
     const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
@@ -25,13 +25,13 @@ spec('what wears out on a machine', (it) => {
       server.close();
     });
     const { port } = server.address() as AddressInfo;
-    const watch = new MachineWatch({
+    const watch = new MachineMonitor({
       dataFolder: folder,
       address: '127.0.0.1',
       clock: new FakeClock(),
       ports: { panel: port, phones: 1 },
     });
-    await watch.look();
+    await watch.poll();
     const { disk, certificates } = watch.facts;
     assert.ok((disk?.freeBytes ?? 0) > 0 && (disk?.usedPercent ?? 101) <= 100);
     assert.is(certificates.length, 1);

@@ -14,7 +14,10 @@ interface Pair {
   readonly cert: string;
 }
 
-/** @param known the certificate that node b has made known */
+/**
+ * Starts a fake panel for node b and returns a client for it.
+ * @param known The certificate that node b has published.
+ */
 async function openPeers(t: TestContext, shown: Pair, known: string, listener: RequestListener) {
   const server = createServer(shown, listener);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -35,30 +38,31 @@ async function openPeers(t: TestContext, shown: Pair, known: string, listener: R
   return peers;
 }
 
-const isAway = (error: unknown): boolean => isOperatingError(error) && error.code === 'PANEL_NODE_AWAY';
+const isUnavailable = (error: unknown): boolean =>
+  isOperatingError(error) && error.code === 'PANEL_NODE_AWAY';
 
-spec('the panel of another node', (it) => {
-  it('that has not read the key of ours yet is away; nobody is told to log in again', async (t) => {
+spec('HttpsPeers', (it) => {
+  it('reports a peer that does not know our key yet as unavailable, not as a login error', async (t) => {
     const answer = { error: { code: 'PANEL_NOT_LOGGED_IN', message: 'm', action: 'a', retryable: false } };
     const own = makeHospitalCertificate(makeFolder(t), 2);
     const peers = await openPeers(t, own, own.cert, (_, response) => {
       response.writeHead(401).end(JSON.stringify(answer));
     });
-    await assertRejects(peers.snapshot('b'), isAway);
+    await assertRejects(peers.snapshot('b'), isUnavailable);
   });
 
   for (const [what, days] of [
     ['is of an authority that nobody here knows', 2],
     ['has ended', -1],
   ] as const)
-    it(`is asked although its certificate ${what}`, async (t) => {
+    it(`queries a peer although its certificate ${what}`, async (t) => {
       const own = makeHospitalCertificate(makeFolder(t), days);
       const peers = await openPeers(t, own, own.cert, (_, response) => response.end('{"nodeId":"b"}'));
       assert.equal(await peers.snapshot('b'), { nodeId: 'b' });
       assert.equal(await peers.snapshot('b'), { nodeId: 'b' });
     });
 
-  it('is told nothing when it shows another certificate', async (t) => {
+  it('sends no request to a peer that presents a different certificate', async (t) => {
     let asked = 0;
     const [own, other] = [
       makeHospitalCertificate(makeFolder(t), 2),
@@ -68,8 +72,8 @@ spec('the panel of another node', (it) => {
       asked += 1;
       response.end('{}');
     });
-    await assertRejects(peers.snapshot('b'), isAway);
-    await assertRejects(peers.snapshot('b'), isAway);
+    await assertRejects(peers.snapshot('b'), isUnavailable);
+    await assertRejects(peers.snapshot('b'), isUnavailable);
     assert.is(asked, 0);
   });
 });

@@ -2,8 +2,8 @@ import { EMPTY_CONTROL, openPanel } from '../../../support/panel/open-panel.js';
 import { spec } from '../../../support/spec.js';
 import { notYet, waitFor } from '../../../support/wait.js';
 
-spec('whoever watches the site', (it) => {
-  it('knows where emergencies come in, and says that nobody is there', async () => {
+spec('site monitor', (it) => {
+  it('reads the emergency departments from the directory and raises an alarm when one is unstaffed', async () => {
     const panel = await openPanel();
     const departments = [{ id: 'emergency', names: { zh: '急诊', en: 'Emergency' }, isEmergency: true }];
     panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), departments });

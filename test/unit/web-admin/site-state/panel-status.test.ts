@@ -14,8 +14,8 @@ const SITUATION: PanelSituation = {
   nowMs: 2000,
 };
 
-spec('what the panel shows', (it) => {
-  it('is a node at home when its own service address was asked', () => {
+spec('describePanel', (it) => {
+  it('reports the home node for a request to its own service address', () => {
     const shown = describePanel(SITUATION);
     assert.is(shown.light, 'home');
     assert.is(shown.home, 'b');
@@ -24,18 +24,18 @@ spec('what the panel shows', (it) => {
     assert.is(shown.report.sentence, 'all well');
   });
 
-  it("is a node that has taken over when the partner's service address was asked", () => {
+  it("reports a takeover for a request to the partner's service address", () => {
     const shown = describePanel({ ...SITUATION, askedAddress: '10.77.0.11' });
     assert.is(shown.light, 'away');
     assert.is(shown.home, 'a');
   });
 
-  it('is the node itself when an address was asked that never moves', () => {
+  it("reports direct access for a request to the node's fixed address", () => {
     assert.is(describePanel({ ...SITUATION, askedAddress: '10.77.0.2' }).light, 'direct');
     assert.is(describePanel({ ...SITUATION, askedAddress: undefined }).light, 'direct');
   });
 
-  it('is unknown without a fresh report, and old news is not shown', () => {
+  it('reports an unknown state and hides old data without a fresh report', () => {
     const stale = describePanel({ ...SITUATION, status: { state: 'stale', reportedAtMs: 1000 } });
     assert.is(stale.light, 'unknown');
     assert.equal(stale.report, {

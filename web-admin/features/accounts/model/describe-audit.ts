@@ -1,20 +1,24 @@
-/** What an entry of the audit says besides who has done what, told as people speak. Pure. */
+/** Describes the details of an audit entry in plain language. Pure. */
 import type { TextKey } from '../../../ui/texts-zh.js';
-import type { Speech } from '../../calls/model/describe-call.js';
+import type { Translator } from '../../calls/model/describe-call.js';
 
 type Detail = Readonly<Record<string, string>>;
-type AuditSpeech = Pick<Speech, 't' | 'word' | 'department'>;
-type Teller = (value: string, speech: AuditSpeech, detail: Detail) => string;
+type AuditTranslator = Pick<Translator, 't' | 'word' | 'department'>;
+type Formatter = (value: string, translator: AuditTranslator, detail: Detail) => string;
 
-/** Before and after, when it was something else before. */
-function told(key: TextKey, field: string, name: (word: string, speech: AuditSpeech) => string): Teller {
-  return (value, speech, detail) => {
-    const { t } = speech;
+/** Returns a formatter for a list field, which shows the old and new values if it changed. */
+function listFormatter(
+  key: TextKey,
+  field: string,
+  name: (word: string, translator: AuditTranslator) => string,
+): Formatter {
+  return (value, translator, detail) => {
+    const { t } = translator;
     const namesOf = (words: string): string =>
       words
         .split(' ')
         .filter(Boolean)
-        .map((word) => name(word, speech))
+        .map((word) => name(word, translator))
         .join(', ') || t('told.none');
     const before = detail[`${field}Before`];
     const now = namesOf(value);
@@ -22,17 +26,17 @@ function told(key: TextKey, field: string, name: (word: string, speech: AuditSpe
   };
 }
 
-/** By the name of a detail, in this order; what another release writes besides is left out. */
-const DETAILS: Readonly<Record<string, Teller>> = {
-  roles: told('told.roles', 'roles', (role, { word }) => word('role', role)),
-  departments: told('told.departments', 'departments', (id, { department }) => department(id)),
+/** Formatters by detail name, in display order. Unknown details from other releases are omitted. */
+const DETAILS: Readonly<Record<string, Formatter>> = {
+  roles: listFormatter('told.roles', 'roles', (role, { word }) => word('role', role)),
+  departments: listFormatter('told.departments', 'departments', (id, { department }) => department(id)),
   state: (state, { t }) => t(state === 'disabled' ? 'account.disabled' : 'account.enabled'),
   displayName: (name, { t }, { displayNameBefore = '' }) =>
     t('told.displayName', { value: `${displayNameBefore} → ${name}` }),
   password: (_, { t }) => t('told.password'),
   secondFactor: (_, { t }) => t('told.secondFactor'),
   kind: (kind, { t, word }, { subject = '', sentence = subject }) =>
-    // Of a later release, maybe: then as it was written.
+    // An unknown kind may come from a later release, so fall back to the stored sentence.
     word('approvalAction', kind) === kind ? sentence : t(`approvalAction.${kind}` as TextKey, { subject }),
   reason: (reason, { t }) => t('told.reason', { value: reason }),
   requestedBy: (name, { t }) => t('told.requestedBy', { value: name }),
@@ -45,11 +49,11 @@ const DETAILS: Readonly<Record<string, Teller>> = {
   },
 };
 
-export function tellAudit(detail: Detail, speech: AuditSpeech): readonly string[] {
-  // Calls that went on elsewhere have a sentence of their own.
-  if (detail['kept'] !== undefined) return [speech.t('audit.callsKept', detail)];
-  return Object.entries(DETAILS).flatMap(([name, tell]) => {
+export function describeAudit(detail: Detail, translator: AuditTranslator): readonly string[] {
+  // The result of an address move has its own sentence.
+  if (detail['kept'] !== undefined) return [translator.t('audit.callsKept', detail)];
+  return Object.entries(DETAILS).flatMap(([name, format]) => {
     const value = detail[name];
-    return value === undefined ? [] : [tell(value, speech, detail)].filter(Boolean);
+    return value === undefined ? [] : [format(value, translator, detail)].filter(Boolean);
   });
 }

@@ -1,4 +1,4 @@
-/** Who may use the panel and as what; and what people have done at it. */
+/** Page for panel accounts, their roles and the audit log. */
 import {
   Alert,
   App,
@@ -16,19 +16,19 @@ import {
 import { useCallback, useState, type ReactNode } from 'react';
 import type { AuditEntryView } from '../api.ts';
 import type { AccountView } from '../../login/api.ts';
-import { isProgram } from '../../../auth/model/roles.ts';
-import { tellAudit } from '../model/describe-audit.ts';
+import { isApiClient } from '../../../auth/model/roles.ts';
+import { describeAudit } from '../model/describe-audit.ts';
 import { findForbiddenCombination, ROLES, type Role } from '../../../../firmware-config/schema/roles.ts';
-import { ask } from '../../../ui/api.ts';
+import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
-import { useSpoken, useTexts, wordOf } from '../../../ui/i18n.tsx';
-import { OlderOnes, PAGE, useLongList } from '../../../ui/long-list.tsx';
-import { Shown } from '../../../ui/notice.tsx';
+import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
+import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { useAsked } from '../../../ui/use-query.ts';
-import { useSpeech } from '../../../ui/use-speech.ts';
+import { useQuery } from '../../../ui/use-query.ts';
+import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface Values {
   readonly name: string;
@@ -43,8 +43,9 @@ interface Values {
 function save(account: AccountView | undefined, values: Values): Promise<AccountView> {
   const { name, password = '', isDisabled, resetSecondFactor, ...fields } = values;
   const withPassword = password === '' ? {} : { password };
-  if (account === undefined) return ask('POST /api/accounts', { body: { ...fields, name, ...withPassword } });
-  return ask('PATCH /api/accounts/:accountId', {
+  if (account === undefined)
+    return callApi('POST /api/accounts', { body: { ...fields, name, ...withPassword } });
+  return callApi('PATCH /api/accounts/:accountId', {
     params: { accountId: account.accountId },
     body: {
       ...fields,
@@ -62,7 +63,7 @@ function AccountForm(props: {
   readonly done: () => void;
 }): ReactNode {
   const { account, close, done } = props;
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const needed = { required: true, message: t('login.needed') };
   const isOfBefore = (roles: readonly string[]): boolean =>
@@ -90,7 +91,7 @@ function AccountForm(props: {
         rules={[
           needed,
           {
-            // The server refuses it as well; here it is said before. What an account has already it may keep.
+            // Mirrors the server's check to give earlier feedback. An account may keep the roles that it already has.
             validator: (_, roles: readonly string[] = []) =>
               findForbiddenCombination(roles).length > 0 && !isOfBefore(roles)
                 ? Promise.reject(new Error(t('account.separated')))
@@ -100,7 +101,7 @@ function AccountForm(props: {
       >
         <Select
           mode="multiple"
-          options={ROLES.map((role) => ({ value: role, label: wordOf(t, 'role', role) }))}
+          options={ROLES.map((role) => ({ value: role, label: codeText(t, 'role', role) }))}
         />
       </Form.Item>
       <Form.Item name="departments" label={t('account.departments')} extra={t('account.departmentsHelp')}>
@@ -115,7 +116,7 @@ function AccountForm(props: {
         dependencies={['roles']}
         rules={[
           ({ getFieldValue }) => ({
-            required: account === undefined && !isProgram(getFieldValue('roles') as readonly string[]),
+            required: account === undefined && !isApiClient(getFieldValue('roles') as readonly string[]),
             min: 12,
             message: t('first.passwordHelp'),
           }),
@@ -137,7 +138,10 @@ function AccountForm(props: {
   );
 }
 
-/** The first account is one, as long as nobody has taken its other roles over. */
+/**
+ * Warns about accounts that combine separated roles, as the first account does until other users take over its extra
+ * roles.
+ */
 function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] }): ReactNode {
   const t = useTexts();
   const names = accounts
@@ -154,7 +158,7 @@ function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] 
   );
 }
 
-/** Shown once: nobody can read it afterwards, here neither. */
+/** Creates an API key and shows it once. It cannot be retrieved later. */
 function KeyButton({
   account,
   again,
@@ -165,7 +169,7 @@ function KeyButton({
   const t = useTexts();
   const { message, modal } = App.useApp();
   const make = (): void => {
-    ask('POST /api/accounts/:accountId/key', { params: { accountId: account.accountId } }).then(
+    callApi('POST /api/accounts/:accountId/key', { params: { accountId: account.accountId } }).then(
       ({ key }) => {
         again();
         void modal.success({
@@ -194,12 +198,12 @@ function Accounts(): ReactNode {
   const t = useTexts();
   const { account: own } = useSite();
   const { message } = App.useApp();
-  const read = useCallback(() => ask('GET /api/accounts'), []);
-  const [asked, again] = useAsked(read);
+  const read = useCallback(() => callApi('GET /api/accounts'), []);
+  const [asked, again] = useQuery(read);
   const [shown, setShown] = useState<{ readonly account: AccountView | undefined }>();
   const mayChange = hasRole(own, 'securityAdministrator');
   const revoke = ({ accountId }: AccountView): void => {
-    ask('POST /api/accounts/:accountId/revoke', { params: { accountId } }).then(
+    callApi('POST /api/accounts/:accountId/revoke', { params: { accountId } }).then(
       () => {
         void message.success(t('account.revoked'));
       },
@@ -221,7 +225,7 @@ function Accounts(): ReactNode {
           {t('account.add')}
         </Button>
       ) : null}
-      <Shown asked={asked} again={again}>
+      <QueryResult asked={asked} again={again}>
         {(accounts) => (
           <>
             <NotSeparated accounts={accounts} />
@@ -237,7 +241,7 @@ function Accounts(): ReactNode {
                   title: t('account.roles'),
                   dataIndex: 'roles',
                   render: (roles: readonly string[]) =>
-                    roles.map((role) => <Tag key={role}>{wordOf(t, 'role', role)}</Tag>),
+                    roles.map((role) => <Tag key={role}>{codeText(t, 'role', role)}</Tag>),
                 },
                 {
                   title: t('account.second'),
@@ -278,7 +282,7 @@ function Accounts(): ReactNode {
                         >
                           <Button size="small">{t('account.revoke')}</Button>
                         </Popconfirm>{' '}
-                        {isProgram(account.roles) ? <KeyButton account={account} again={again} /> : null}
+                        {isApiClient(account.roles) ? <KeyButton account={account} again={again} /> : null}
                       </>
                     ) : null,
                 },
@@ -286,7 +290,7 @@ function Accounts(): ReactNode {
             />
           </>
         )}
-      </Shown>
+      </QueryResult>
       {shown === undefined ? null : (
         <AccountForm
           account={shown.account}
@@ -300,10 +304,13 @@ function Accounts(): ReactNode {
   );
 }
 
-/** @param last another entry may be of the same millisecond */
+/**
+ * Fetches a page of the audit log.
+ * @param last The oldest entry so far. Its millisecond is included, because another entry may share it.
+ */
 function readAudit(last: AuditEntryView | undefined): Promise<readonly AuditEntryView[]> {
   const before = last === undefined ? {} : { before: last.wallMs + 1 };
-  return ask('GET /api/audit', { query: { ...before, limit: PAGE } });
+  return callApi('GET /api/audit', { query: { ...before, limit: PAGE_SIZE } });
 }
 
 function entryIdOf({ entryId }: AuditEntryView): string {
@@ -311,12 +318,12 @@ function entryIdOf({ entryId }: AuditEntryView): string {
 }
 
 function Audit(): ReactNode {
-  const speech = useSpeech();
-  const { t } = speech;
+  const translator = useTranslator();
+  const { t } = translator;
   const { settings } = useSite();
   const { asked, again, found, isWhole, readOlder } = useLongList(readAudit, entryIdOf);
   return (
-    <Shown asked={asked} again={again} isEmpty={(entries) => entries.length === 0}>
+    <QueryResult asked={asked} again={again} isEmpty={(entries) => entries.length === 0}>
       {() => (
         <>
           <Table<AuditEntryView>
@@ -337,8 +344,8 @@ function Audit(): ReactNode {
                 dataIndex: 'action',
                 render: (action: string, { detail }) => (
                   <>
-                    {wordOf(t, 'audit', action)}
-                    {tellAudit(detail, speech).map((line) => (
+                    {codeText(t, 'audit', action)}
+                    {describeAudit(detail, translator).map((line) => (
                       <div key={line} className="hint">
                         {line}
                       </div>
@@ -351,15 +358,15 @@ function Audit(): ReactNode {
                 title: t('audit.outcome'),
                 dataIndex: 'outcome',
                 render: (outcome: string) => (
-                  <Tag color={outcome === 'done' ? 'green' : 'red'}>{wordOf(t, 'outcome', outcome)}</Tag>
+                  <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
                 ),
               },
             ]}
           />
-          <OlderOnes isWhole={isWhole} readOlder={readOlder} />
+          <LoadOlder isWhole={isWhole} readOlder={readOlder} />
         </>
       )}
-    </Shown>
+    </QueryResult>
   );
 }
 

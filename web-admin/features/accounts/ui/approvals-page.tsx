@@ -1,21 +1,21 @@
-/** What waits for a second person. */
+/** Page for two-person approvals. */
 import { App, Button, Card, Form, Input, InputNumber, Tag } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { ApprovalView } from '../api.ts';
-import { findApprovalAction, mayAsk, mayDecide } from '../../../auth/model/approval-actions.ts';
-import { ask } from '../../../ui/api.ts';
+import { findApprovalAction, mayRequest, mayDecide } from '../../../auth/model/approval-actions.ts';
+import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
-import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { OlderOnes, PAGE, useLongList } from '../../../ui/long-list.tsx';
-import { Shown } from '../../../ui/notice.tsx';
+import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
 
-interface Wish {
+interface RequestValues {
   readonly subject: string;
   readonly reason: string;
   readonly hours: number;
@@ -25,10 +25,10 @@ function Request({ close, done }: { readonly close: () => void; readonly done: (
   const t = useTexts();
   const needed = [{ required: true, message: t('login.needed') }];
   return (
-    <FormFrame<Wish>
+    <FormFrame<RequestValues>
       title={t('approval.ask')}
       initial={{ hours: 24 }}
-      send={(wish) => ask('POST /api/approvals', { body: { kind: 'general', ...wish } }).then(done)}
+      send={(values) => callApi('POST /api/approvals', { body: { kind: 'general', ...values } }).then(done)}
       close={close}
       saveText={t('approval.send')}
     >
@@ -72,7 +72,7 @@ function decide(
   decision: 'approve' | 'refuse' | 'withdraw',
   note = '',
 ): Promise<ApprovalView> {
-  return ask('POST /api/approvals/:approvalId/decision', {
+  return callApi('POST /api/approvals/:approvalId/decision', {
     params: { approvalId },
     body: { decision, note },
   });
@@ -83,14 +83,14 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
   const { account } = useSite();
   const { message } = App.useApp();
   const [isRefusing, setRefusing] = useState(false);
-  /** Until the list says what has become of it. */
+  /** Disables the buttons until the list shows the outcome. */
   const [isDecided, setDecided] = useState(false);
   const send = (decision: 'approve' | 'withdraw'): void => {
     setDecided(true);
     decide(one, decision).then(done, (error: unknown) => {
       setDecided(false);
       void message.error(errorText(t, error));
-      // Somebody else may have been quicker.
+      // Reload the list, because another user may have decided first.
       done();
     });
   };
@@ -154,8 +154,8 @@ function Approval({ one, done }: DecisionProps): ReactNode {
   const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   return (
     <Card size="small" className="gap-below">
-      <Tag color={COLOURS[one.state] ?? 'default'}>{wordOf(t, 'approvalState', one.state)}</Tag>{' '}
-      <b>{wordOf(t, 'approvalAction', one.kind, { subject })}</b>
+      <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
+      <b>{codeText(t, 'approvalAction', one.kind, { subject })}</b>
       <p>{one.reason}</p>
       <p className="hint">
         {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}
@@ -168,18 +168,21 @@ function Approval({ one, done }: DecisionProps): ReactNode {
   );
 }
 
-/** @param last another one may be of the same millisecond */
+/**
+ * Fetches a page of approvals.
+ * @param last The oldest request so far. Its millisecond is included, because another request may share it.
+ */
 function readApprovals(last: ApprovalView | undefined): Promise<readonly ApprovalView[]> {
   const before = last === undefined ? {} : { before: last.requestedWallMs + 1 };
-  return ask('GET /api/approvals', { query: { ...before, limit: PAGE } });
+  return callApi('GET /api/approvals', { query: { ...before, limit: PAGE_SIZE } });
 }
 
 function approvalIdOf({ approvalId }: ApprovalView): string {
   return approvalId;
 }
 
-/** What waits is in the live picture: when it changes, so has the list. */
-function useNews(again: () => void): void {
+/** Reloads the list when the approvals in the site snapshot change. */
+function useReloadOnChange(again: () => void): void {
   const { picture } = useLive();
   const waiting = picture?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' ');
   const seen = useRef(waiting);
@@ -195,12 +198,12 @@ export default function ApprovalsPage(): ReactNode {
   const { account } = useSite();
   const [isAsking, setAsking] = useState(false);
   const { asked, again, found, isWhole, readOlder } = useLongList(readApprovals, approvalIdOf);
-  useNews(again);
+  useReloadOnChange(again);
   return (
     <>
       <div className="page-head">
         <h1>{t('nav.approvals')}</h1>
-        {mayAsk('general', account.roles) ? (
+        {mayRequest('general', account.roles) ? (
           <Button
             type="primary"
             onClick={() => {
@@ -211,16 +214,21 @@ export default function ApprovalsPage(): ReactNode {
           </Button>
         ) : null}
       </div>
-      <Shown asked={asked} again={again} isEmpty={(all) => all.length === 0} emptyText={t('approval.none')}>
+      <QueryResult
+        asked={asked}
+        again={again}
+        isEmpty={(all) => all.length === 0}
+        emptyText={t('approval.none')}
+      >
         {() => (
           <>
             {found.map((one) => (
               <Approval key={one.approvalId} one={one} done={again} />
             ))}
-            <OlderOnes isWhole={isWhole} readOlder={readOlder} />
+            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
           </>
         )}
-      </Shown>
+      </QueryResult>
       {isAsking ? (
         <Request
           close={() => {

@@ -1,16 +1,18 @@
-/** What came of the requests of whoever is logged in: told on every page until he has looked at Approvals. */
+/**
+ * Tracks the outcomes of the user's approval requests, which are flagged on every page until the user opens Approvals.
+ */
 import { useEffect } from 'react';
 import { useLive } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
 
-/** Ids alone: what a browser stores stays there when its user has gone. */
+/** Local storage holds only IDs, because it persists after the user has logged out. */
 const SEEN = 'wardline.outcomes';
 
 function readSeen(): readonly string[] {
   return (window.localStorage.getItem(SEEN) ?? '').split(' ');
 }
 
-/** @returns how many he has not seen */
+/** Returns the number of outcomes that the user has not seen. */
 export function useOutcomes(isShown: boolean): number {
   const { account } = useSite();
   const { picture } = useLive();
@@ -19,7 +21,7 @@ export function useOutcomes(isShown: boolean): number {
     .map(({ approvalId }) => approvalId);
   const text = ids.join(' ');
   useEffect(() => {
-    // Those of others who use this browser are forgotten: at worst they are told twice.
+    // This overwrites the IDs of other users of this browser. At worst they are notified twice.
     if (isShown && text !== '') window.localStorage.setItem(SEEN, text);
   }, [isShown, text]);
   const seen = readSeen();

@@ -1,17 +1,20 @@
-/** What people change about those who work here. */
+/** Forms for editing agents and seats. */
 import { App, Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Directory } from '../../../site-state/directory.ts';
-import type { PictureSeat } from '../../../site-state/site-snapshot.ts';
-import { ask } from '../../../ui/api.ts';
+import type { SnapshotSeat } from '../../../site-state/site-snapshot.ts';
+import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
-import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 
-export type CallTaker = Directory['callTakers'][number];
+export type Agent = Directory['agents'][number];
 
-/** All nodes go by it at once. Whatever came of it, what is there is shown anew: somebody else may have changed it. */
+/**
+ * Waits for a save, which takes effect on all nodes at once. The directory is reloaded even on failure, because another
+ * user may have changed it.
+ */
 function useSaving(): (work: Promise<unknown>) => Promise<void> {
   const t = useTexts();
   const { refresh } = useSite();
@@ -23,9 +26,9 @@ function useSaving(): (work: Promise<unknown>) => Promise<void> {
 }
 
 function Duties(): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
-  const skills = new Set([...directory.seats, ...directory.callTakers].flatMap((one) => one.skills));
+  const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
     <>
       <Form.Item name="departments" label={t('people.departments')}>
@@ -41,7 +44,7 @@ function Duties(): ReactNode {
   );
 }
 
-interface CallTakerValues {
+interface AgentValues {
   readonly id: string;
   readonly name: string;
   readonly pin?: string;
@@ -51,19 +54,13 @@ interface CallTakerValues {
   readonly account?: string;
 }
 
-function RemoveButton({
-  callTaker,
-  close,
-}: {
-  readonly callTaker: CallTaker;
-  readonly close: () => void;
-}): ReactNode {
+function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close: () => void }): ReactNode {
   const t = useTexts();
   const { refresh } = useSite();
   const { message } = App.useApp();
-  const { id, name } = callTaker;
+  const { id, name } = agent;
   const remove = (): void => {
-    ask('DELETE /api/people/call-takers/:callTakerId', { params: { callTakerId: id } }).then(
+    callApi('DELETE /api/people/agents/:agentId', { params: { agentId: id } }).then(
       () => {
         refresh();
         close();
@@ -80,45 +77,45 @@ function RemoveButton({
   );
 }
 
-/** @param props.callTaker undefined: a new one */
-export function CallTakerForm(props: {
-  readonly callTaker: CallTaker | undefined;
+/** Form for editing an agent, or for adding one if none is given. */
+export function AgentForm(props: {
+  readonly agent: Agent | undefined;
   readonly close: () => void;
 }): ReactNode {
-  const { callTaker, close } = props;
+  const { agent, close } = props;
   const t = useTexts();
   const saving = useSaving();
-  const isNew = callTaker === undefined;
+  const isNew = agent === undefined;
   const needed = { required: true, message: t('login.needed') };
-  const send = ({ id, pin = '', account = '', ...values }: CallTakerValues): Promise<unknown> =>
+  const send = ({ id, pin = '', account = '', ...values }: AgentValues): Promise<unknown> =>
     saving(
-      ask('POST /api/people/call-takers/:callTakerId', {
-        params: { callTakerId: id },
+      callApi('POST /api/people/agents/:agentId', {
+        params: { agentId: id },
         body: {
           ...values,
           isNew,
           ...(pin === '' ? {} : { pin }),
           ...(account === '' ? {} : { account }),
-          ...(isNew ? {} : { revision: callTaker.revision }),
+          ...(isNew ? {} : { revision: agent.revision }),
         },
       }),
     );
   return (
-    <FormFrame<CallTakerValues>
-      title={isNew ? t('people.add') : callTaker.name}
+    <FormFrame<AgentValues>
+      title={isNew ? t('people.add') : agent.name}
       initial={
         isNew
           ? { departments: [], skills: [], language: 'zh' }
           : {
-              ...callTaker,
-              departments: [...callTaker.departments],
-              skills: [...callTaker.skills],
-              language: callTaker.language === 'en' ? 'en' : 'zh',
+              ...agent,
+              departments: [...agent.departments],
+              skills: [...agent.skills],
+              language: agent.language === 'en' ? 'en' : 'zh',
             }
       }
       send={send}
       close={close}
-      extra={isNew ? null : <RemoveButton callTaker={callTaker} close={close} />}
+      extra={isNew ? null : <RemoveButton agent={agent} close={close} />}
     >
       <Form.Item
         name="id"
@@ -164,15 +161,15 @@ export function SeatForm({
   seat,
   close,
 }: {
-  readonly seat: PictureSeat;
+  readonly seat: SnapshotSeat;
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
   const { directory } = useSite();
   const saving = useSaving();
   const { seatId, extension, takesEmergencies } = seat;
-  // As it was set up: what the picture shows is that of whoever sits there. And as it was when the window was opened: who
-  // changes it meanwhile is not to be overwritten.
+  // Use the seat's configured values, because the snapshot shows those of the logged-in agent. Capture them when the
+  // dialog opens, so that the revision detects a concurrent change.
   const [known] = useState(() => directory.seats.find(({ id }) => id === seatId));
   return (
     <FormFrame<SeatValues>
@@ -184,7 +181,7 @@ export function SeatForm({
       }}
       send={(duties) =>
         saving(
-          ask('POST /api/people/seats/:seatId', {
+          callApi('POST /api/people/seats/:seatId', {
             params: { seatId },
             body: { ...duties, ...(known === undefined ? {} : { revision: known.revision }) },
           }),

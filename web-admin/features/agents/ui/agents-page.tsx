@@ -1,27 +1,27 @@
-/** Who sits where and can be rung. */
+/** Page for seats and agents: who is logged in where, and whether the phone is reachable. */
 import { EditOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { PictureCall, PictureSeat } from '../../../site-state/site-snapshot.ts';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
+import type { SnapshotCall, SnapshotSeat } from '../../../site-state/site-snapshot.ts';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { durationText, useNow } from '../../../ui/clock.ts';
-import { useSpoken, wordOf } from '../../../ui/i18n.tsx';
+import { useI18n, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { callTakerName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
-import { CallTakerForm, SeatForm, type CallTaker } from './agent-forms.tsx';
+import { agentName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
+import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
 
 interface SeatProps {
-  readonly seat: PictureSeat;
-  readonly call: PictureCall | undefined;
+  readonly seat: SnapshotSeat;
+  readonly call: SnapshotCall | undefined;
   readonly nowMs: number;
-  /** Undefined for who may not. */
+  /** Undefined if the user may not edit. */
   readonly edit: (() => void) | undefined;
 }
 
 function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
-  const { extension, callTakerId, state, isReachable, takesEmergencies, reason, departmentIds, node } = seat;
+  const { extension, agentId, state, isReachable, takesEmergencies, reason, departmentIds, node } = seat;
   const shown = isReachable ? state : 'unreachable';
   const why = directory.reasons.find(({ code }) => code === reason)?.names[language];
   return (
@@ -40,11 +40,9 @@ function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
           />
         )}
       </div>
-      <div className="seat-who">
-        {callTakerId === null ? t('seat.nobody') : callTakerName(directory, callTakerId)}
-      </div>
+      <div className="seat-who">{agentId === null ? t('seat.nobody') : agentName(directory, agentId)}</div>
       <div className="seat-state">
-        {wordOf(t, 'seatState', shown)}
+        {codeText(t, 'seatState', shown)}
         {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
         {call === undefined ? '' : ` · ${durationText(nowMs - call.openedWallMs)}`}
       </div>
@@ -55,9 +53,9 @@ function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
   );
 }
 
-/** Whoever has just changed a seat sees what it has led to. */
+/** Warns about departments served by only one node, so that the effect of a seat change is visible at once. */
 function OneSided(): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   return (directory.oneSided ?? []).map(({ departmentId, node, isOfEmergencies }) => (
     <Alert
@@ -73,19 +71,19 @@ function OneSided(): ReactNode {
   ));
 }
 
-export default function PeoplePage(): ReactNode {
-  const { t, language } = useSpoken();
+export default function AgentsPage(): ReactNode {
+  const { t, language } = useI18n();
   const { directory, account } = useSite();
   const { picture } = useLive();
   const nowMs = useNow();
   const [seatId, setSeatId] = useState<string>();
-  const [shown, setShown] = useState<{ readonly callTaker: CallTaker | undefined }>();
-  const mayChange = hasRole(account, ...RUNS_SITE);
+  const [shown, setShown] = useState<{ readonly agent: Agent | undefined }>();
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
   if (picture === undefined) return <Skeleton active />;
-  const callOf = (seatId: string): PictureCall | undefined =>
+  const callOf = (seatId: string): SnapshotCall | undefined =>
     picture.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
   const chosen = picture.seats.find((seat) => seat.seatId === seatId);
-  const isIn = new Set(picture.seats.map(({ callTakerId }) => callTakerId));
+  const isIn = new Set(picture.seats.map(({ agentId }) => agentId));
   return (
     <>
       <h1>{t('nav.people')}</h1>
@@ -118,8 +116,8 @@ export default function PeoplePage(): ReactNode {
         />
       )}
       {shown === undefined ? null : (
-        <CallTakerForm
-          callTaker={shown.callTaker}
+        <AgentForm
+          agent={shown.agent}
           close={() => {
             setShown(undefined);
           }}
@@ -127,14 +125,14 @@ export default function PeoplePage(): ReactNode {
       )}
       <Card
         size="small"
-        title={t('people.callTakers')}
+        title={t('people.agents')}
         className="gap-above"
         extra={
           mayChange ? (
             <Button
               size="small"
               onClick={() => {
-                setShown({ callTaker: undefined });
+                setShown({ agent: undefined });
               }}
             >
               {t('people.add')}
@@ -143,8 +141,8 @@ export default function PeoplePage(): ReactNode {
         }
       >
         <ul className="people">
-          {directory.callTakers.map((callTaker) => {
-            const { id, name, departments, skills } = callTaker;
+          {directory.agents.map((agent) => {
+            const { id, name, departments, skills } = agent;
             return (
               <li key={id}>
                 <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
@@ -162,7 +160,7 @@ export default function PeoplePage(): ReactNode {
                     icon={<EditOutlined />}
                     aria-label={`${t('people.edit')} ${name}`}
                     onClick={() => {
-                      setShown({ callTaker });
+                      setShown({ agent });
                     }}
                   />
                 ) : null}

@@ -1,37 +1,38 @@
-/** Beside the phone of a call-taker: who calls and why, and everything that he would dial, as buttons. */
+/** The agent's seat page: the current caller and reason, and a button for each feature code. */
 import { App, Button, Card, Dropdown, Empty, Form, Input, Popconfirm, Select, Skeleton, Tag } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { Body } from '../../../http/contract.ts';
-import type { PictureCall, PictureSeat } from '../../../site-state/site-snapshot.ts';
-import { findCallTaker, findOwnSeat, isAtSeat } from '../../../site-state/model/own-seat.ts';
-import { ask } from '../../../ui/api.ts';
+import type { SnapshotCall, SnapshotSeat } from '../../../site-state/site-snapshot.ts';
+import { findAgent, findOwnSeat, isAtSeat } from '../../../site-state/model/own-seat.ts';
+import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
-import { useSending } from '../../../ui/form-frame.tsx';
+import { useSubmission } from '../../../ui/form-frame.tsx';
 import { durationText, useNow } from '../../../ui/clock.ts';
-import { useSpoken, useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { callTakerName, departmentName, useSite } from '../../../ui/site-context.ts';
-import { CallActs, usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
+import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
+import { CallActions, usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
 
 type Command = Body<'POST /api/seat'>;
 type Send = (command: Command) => void;
 
-const RENEW_MS = 60_000;
+const RENEW_INTERVAL_MS = 60_000;
 
 const GOOD = new Set(['loginOk', 'loggedOut', 'readyOk', 'notReadyOk', 'dispositionOk', 'emergencyRaised']);
 
-/** As at the phone: each command is answered by what came of it. */
+/** Sends seat commands and shows each outcome, as the phone would announce it. */
 function useCommands(): readonly [isBusy: boolean, send: Send] {
   const t = useTexts();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const send = (command: Command): void => {
     setBusy(true);
-    ask('POST /api/seat', { body: command })
+    callApi('POST /api/seat', { body: command })
       .then(
-        // Not waited for: it is over when the message has gone, and the next button may be the one for emergencies.
+        // Do not await the message: it resolves only when it disappears, and the next button pressed may be the
+        // emergency one.
         ({ outcome }) =>
-          void message[GOOD.has(outcome) ? 'success' : 'warning'](wordOf(t, 'seatOutcome', outcome), 5),
+          void message[GOOD.has(outcome) ? 'success' : 'warning'](codeText(t, 'seatOutcome', outcome), 5),
         (error: unknown) => void message.error(errorText(t, error)),
       )
       .finally(() => {
@@ -46,7 +47,7 @@ interface LoginValues {
   readonly pin: string;
 }
 
-/** The rest is about the PIN. */
+/** Login outcomes that concern the phone. All others concern the PIN. */
 const ABOUT_PHONE: readonly string[] = ['inCall', 'seatTaken', 'notNow'];
 
 function Login(): ReactNode {
@@ -55,28 +56,28 @@ function Login(): ReactNode {
   const { directory } = useSite();
   const { message } = App.useApp();
   const [form] = Form.useForm<LoginValues>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   const logIn = (values: LoginValues): void => {
     send(
-      () => ask('POST /api/seat', { body: { kind: 'login', ...values } }),
+      () => callApi('POST /api/seat', { body: { kind: 'login', ...values } }),
       ({ outcome }) => {
-        const text = wordOf(t, 'seatOutcome', outcome);
+        const text = codeText(t, 'seatOutcome', outcome);
         if (GOOD.has(outcome)) void message.success(text, 5);
         else form.setFields([{ name: ABOUT_PHONE.includes(outcome) ? 'seatId' : 'pin', errors: [text] }]);
       },
     );
   };
   const needed = { required: true, message: t('login.needed') };
-  // Also where the last one has not logged out: as at the phone, whoever comes takes the place of who is not ready.
-  const phones = (picture?.seats ?? []).map(({ seatId, extension, state, isReachable, callTakerId }) => ({
+  // Include phones where another agent is still logged in. As at the phone, a login replaces an agent who is not ready.
+  const phones = (picture?.seats ?? []).map(({ seatId, extension, state, isReachable, agentId }) => ({
     value: seatId,
     label: [
       extension,
-      ...(callTakerId === null
+      ...(agentId === null
         ? []
         : [
             t(state === 'notReady' ? 'seatPage.stillIn' : 'seatPage.worksThere', {
-              name: callTakerName(directory, callTakerId),
+              name: agentName(directory, agentId),
             }),
           ]),
       ...(isReachable ? [] : [t('seatState.unreachable')]),
@@ -105,13 +106,13 @@ function Login(): ReactNode {
 }
 
 interface SeatProps {
-  readonly seat: PictureSeat;
+  readonly seat: SnapshotSeat;
   readonly isBusy: boolean;
   readonly send: Send;
 }
 
 function State({ seat, isBusy, send }: SeatProps): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const { extension, state, isReachable, reason, departmentIds } = seat;
   const shown = isReachable ? state : 'unreachable';
@@ -124,7 +125,7 @@ function State({ seat, isBusy, send }: SeatProps): ReactNode {
     <section className={`my-seat seat-${shown}`} aria-label={t('nav.seat')}>
       <div>
         <div className="my-state">
-          {wordOf(t, 'seatState', shown)}
+          {codeText(t, 'seatState', shown)}
           {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
         </div>
         <div className="hint">
@@ -170,7 +171,7 @@ function State({ seat, isBusy, send }: SeatProps): ReactNode {
 }
 
 function WrapUp({ seat, isBusy, send }: SeatProps): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   return (
     <Card
@@ -195,33 +196,33 @@ function WrapUp({ seat, isBusy, send }: SeatProps): ReactNode {
   );
 }
 
-/** Means nothing to browsers, and works while somebody types. */
+/** F2 has no browser shortcut and works while the agent is typing. */
 const EMERGENCY_KEY = 'F2';
 
-/** Clicked twice, or its key pressed twice: once may be a mistake. */
+/** Escalates the call to an emergency. It takes two clicks or key presses, to guard against accidents. */
 function EmergencyButton({ isBusy, send }: Omit<SeatProps, 'seat'>): ReactNode {
   const t = useTexts();
-  const [isAsked, setAsked] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      // By its place: an input method for Chinese keeps the names of keys to itself.
+      // Match the physical key (`code`), because Chinese input methods hide `key`.
       if (event.code !== EMERGENCY_KEY || event.repeat || isBusy) return;
       event.preventDefault();
-      setAsked(!isAsked);
-      if (isAsked) send({ kind: 'emergency' });
+      setConfirming(!isConfirming);
+      if (isConfirming) send({ kind: 'emergency' });
     };
     window.addEventListener('keydown', press);
     return () => {
       window.removeEventListener('keydown', press);
     };
-  }, [isAsked, isBusy, send]);
+  }, [isConfirming, isBusy, send]);
   return (
     <Popconfirm
       placement="right"
       title={t('seatPage.emergency')}
       description={t('seatPage.emergencyHelp', { key: EMERGENCY_KEY })}
-      open={isAsked}
-      onOpenChange={setAsked}
+      open={isConfirming}
+      onOpenChange={setConfirming}
       onConfirm={() => {
         send({ kind: 'emergency' });
       }}
@@ -240,8 +241,8 @@ function EmergencyButton({ isBusy, send }: Omit<SeatProps, 'seat'>): ReactNode {
   );
 }
 
-function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: PictureCall }): ReactNode {
-  const { t, language } = useSpoken();
+function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: SnapshotCall }): ReactNode {
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const party = usePartyText();
   const reason = useReasonText();
@@ -249,7 +250,7 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Pictu
   const isRinging = call.ringingSeatIds.includes(seat.seatId);
   const isCallback = call.callback !== undefined;
   const { emergency, openedWallMs, waitingSinceWallMs, other, caller } = call;
-  const facts = [
+  const details = [
     [t('calls.department'), departmentName(directory, call.departmentId, language)],
     [t('seatPage.dialled'), call.dialled],
     [t('calls.reason'), reason(call)],
@@ -267,7 +268,7 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Pictu
         </span>
       </div>
       <dl className="facts">
-        {facts.map(([name, value]) => (
+        {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value === '' ? '—' : value}</dd>
@@ -282,19 +283,19 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Pictu
       )}
       {isCallback ? null : (
         <div>
-          <CallActs call={call} />
+          <CallActions call={call} />
         </div>
       )}
     </Card>
   );
 }
 
-function Now(props: SeatProps & { readonly call: PictureCall | undefined }): ReactNode {
+function Now(props: SeatProps & { readonly call: SnapshotCall | undefined }): ReactNode {
   const t = useTexts();
   const { directory } = useSite();
   const { call, seat } = props;
   if (call !== undefined) return <Caller key={call.callId} {...props} call={call} />;
-  // Whoever needed longer, or rang the ward about the patient first, notes it later.
+  // A disposition can still be entered after wrap-up, for example if the agent called the ward first.
   if (seat.state === 'wrapUp' || (seat.hasCallToNote && directory.dispositions.length > 0))
     return <WrapUp {...props} />;
   return (
@@ -311,14 +312,17 @@ function Now(props: SeatProps & { readonly call: PictureCall | undefined }): Rea
   );
 }
 
-/** In a quiet night nobody touches this page, and the next call may be an emergency: its session must not end as idle. */
-function useStay(isAtPhone: boolean): void {
+/**
+ * Keeps the session alive while the agent is logged in at a phone. The page may be idle for a whole night, and the next
+ * call may be an emergency.
+ */
+function useKeepSessionAlive(isAtPhone: boolean): void {
   useEffect(() => {
     if (!isAtPhone) return undefined;
     const timer = window.setInterval(() => {
-      // Who has no session any more learns it from the stream.
-      ask('POST /api/session/renew').catch(() => undefined);
-    }, RENEW_MS);
+      // Ignore failures: an ended session is detected through the stream.
+      callApi('POST /api/session/renew').catch(() => undefined);
+    }, RENEW_INTERVAL_MS);
     return () => {
       window.clearInterval(timer);
     };
@@ -330,9 +334,9 @@ export default function SeatPage(): ReactNode {
   const { account, directory } = useSite();
   const { picture, link } = useLive();
   const [isBusy, send] = useCommands();
-  const own = findCallTaker(directory, account.name);
+  const own = findAgent(directory, account.name);
   const seat = picture && findOwnSeat(directory, picture, account.name);
-  useStay(link === 'open' && seat !== undefined);
+  useKeepSessionAlive(link === 'open' && seat !== undefined);
   if (picture === undefined) return <Skeleton active />;
   return (
     <>
@@ -340,7 +344,7 @@ export default function SeatPage(): ReactNode {
         {t('nav.seat')} {own === undefined ? null : <span className="hint">{`${own.name} ${own.id}`}</span>}
       </h1>
       {own === undefined ? (
-        <Empty description={t('seatPage.noCallTaker')} />
+        <Empty description={t('seatPage.noAgent')} />
       ) : seat === undefined ? (
         <Login />
       ) : (

@@ -1,70 +1,76 @@
-/** What happened to a call, told as people speak: the steps of its record, and what keys, words and people did. Pure. */
+/**
+ * Describes a call's history in plain language: the steps of its CDR and the effects of DTMF digits, keywords and agent
+ * actions. Pure.
+ */
 import type { RecordedStep, RecordedTrigger } from '../../../../cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '../api.js';
 import type { TextKey } from '../../../ui/texts-zh.js';
 
-/** Who tells it: in one language, with the names of one site. */
-export interface Speech {
+/** Translation functions for one language, with the display names of one site. */
+export interface Translator {
   readonly t: (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
-  /** A word of the machine by its family; as it is when it has no text. */
+  /** Translates a machine-readable code of the given family, or returns it unchanged if there is no text. */
   readonly word: (family: string, word: string) => string;
   readonly department: (id: string) => string;
-  /** Its extension. */
+  /** Returns the seat's extension. */
   readonly seat: (id: string) => string;
-  readonly callTaker: (id: string) => string;
+  readonly agent: (id: string) => string;
 }
 
 const join = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(' · ');
 
-/** By the name of a detail; what another release writes besides is left out. */
-const DETAILS: Readonly<Record<string, (value: string, speech: Speech) => string>> = {
+/** Formatters by detail name. Unknown details from other releases are omitted. */
+const DETAILS: Readonly<Record<string, (value: string, translator: Translator) => string>> = {
   department: (id, { department }) => department(id),
   priority: (priority, { t }) => (priority === '0' ? '' : t('told.priority', { priority })),
   rule: (rule, { t }) => t('told.rule', { rule }),
   seat: (id, { t, seat }) => t('told.seat', { seat: seat(id) }),
-  callTaker: (id, { callTaker }) => callTaker(id),
+  agent: (id, { agent }) => agent(id),
   trunk: (trunk, { t }) => t('told.trunk', { trunk }),
   number: (number, { t }) => (number === '' ? t('calls.withheld') : number),
   status: (status, { word }) => {
-    const told = word('sipStatus', status);
-    return told === status ? `SIP ${status}` : told;
+    const text = word('sipStatus', status);
+    return text === status ? `SIP ${status}` : text;
   },
   reason: (reason, { word }) => word('end', reason),
-  trigger: tellCause,
+  trigger: describeCause,
 };
 
-export function tellStep({ detail }: Pick<RecordedStep, 'detail'>, speech: Speech): string {
-  return join(Object.entries(detail).map(([name, value]) => DETAILS[name]?.(value, speech) ?? ''));
+export function describeStep({ detail }: Pick<RecordedStep, 'detail'>, translator: Translator): string {
+  return join(Object.entries(detail).map(([name, value]) => DETAILS[name]?.(value, translator) ?? ''));
 }
 
-/** The call and its record each note the end: it is told once. */
-export function findTold(steps: readonly RecordedStep[]): readonly RecordedStep[] {
+/** Returns the steps to show. The call and its CDR both record the end, so the duplicate is dropped. */
+export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedStep[] {
   return steps.filter(({ kind }, at) => kind !== 'ended' || steps[at + 1]?.kind !== 'ended');
 }
 
-/** @param trigger as call control writes it: `number 120`, `text 胸痛`, `hotKey` */
-export function tellCause(trigger: string, { word }: Pick<Speech, 'word'>): string {
+/**
+ * Describes what triggered a routing action.
+ * @param trigger As call control writes it: `number 120`, `text 胸痛` or `hotKey`.
+ */
+export function describeCause(trigger: string, { word }: Pick<Translator, 'word'>): string {
   const [kind = '', ...words] = trigger.split(' ');
   return [word('triggerKind', kind), ...words].join(' ');
 }
 
-export function tellTrigger(trigger: RecordedTrigger, speech: Speech): string {
+export function describeTrigger(trigger: RecordedTrigger, translator: Translator): string {
   const { input, word, reason, outcome, undoneWallMs } = trigger;
-  const { t } = speech;
-  // What was typed is not kept.
+  const { t } = translator;
+  // The typed text is not stored.
   if (input === 'text' && word === '') return t('told.noWord');
-  // A key of a text stands there when no rule has decided.
+  // If no rule matched, `reason` is a text key, which contains a dot.
   const rule = reason.includes('.') ? '' : t('told.rule', { rule: reason });
   const undone = undoneWallMs === null ? '' : t('told.undone');
   return join([
-    tellCause(`${input} ${word}`.trim(), speech),
+    describeCause(`${input} ${word}`.trim(), translator),
     rule,
-    speech.word('triggerOutcome', outcome),
+    translator.word('triggerOutcome', outcome),
     undone,
   ]);
 }
 
-/** By reason, or outcome and action; what is not here is told as in the records. */
+/** Text keys by reason, or by outcome and action. Other cases use the wording of the CDR. */
 const COMPLAINTS: Readonly<Record<string, TextKey>> = {
   'trigger.noWord': 'complaint.noWord',
   'trigger.denied': 'complaint.denied',
@@ -76,10 +82,10 @@ const COMPLAINTS: Readonly<Record<string, TextKey>> = {
   'closed department': 'complaint.closed',
 };
 
-/** What came of a complaint, for whoever has typed it: what the rules have done, or what is left to him. */
-export function tellComplaint(
+/** Describes the result of entered symptoms for the agent: what the rules did, or what the agent must do. */
+export function describeComplaint(
   { action, reason, outcome, departmentId }: ComplaintAnswer,
-  { t, word, department }: Speech,
+  { t, word, department }: Translator,
 ): { readonly text: string; readonly isDone: boolean } {
   const isDone = outcome === 'done' || outcome === 'already';
   const values = {

@@ -1,12 +1,12 @@
-/** Days of the hospital, whatever zone the browser is in, and when they begin and end. Pure. */
+/** Calendar days in the hospital's time zone, independent of the browser's. Pure. */
 
 const DAY_MS = 86_400_000;
 
-/** `2026-12-24`, both of them whole. */
+/** An inclusive range of whole days, in the form `2026-12-24`. */
 export type Days = readonly [first: string, last: string];
 
-/** @returns what the clocks of the zone show, read as if it were UTC */
-function shownMs(wallMs: number, zone: string): number {
+/** Returns the local time in `zone` as if it were a UTC timestamp. */
+function localTimeMs(wallMs: number, zone: string): number {
   const format = new Intl.DateTimeFormat('sv-SE', {
     timeZone: zone,
     dateStyle: 'short',
@@ -19,21 +19,24 @@ function nameOf(midnightMs: number): string {
   return new Date(midnightMs).toISOString().slice(0, 10);
 }
 
-/** @returns the last `count` days, with the one of now */
+/** Returns the last `count` days, including today. */
 export function lastDays(count: number, nowWallMs: number, zone: string): Days {
-  const nowMs = shownMs(nowWallMs, zone);
+  const nowMs = localTimeMs(nowWallMs, zone);
   return [nameOf(nowMs - (count - 1) * DAY_MS), nameOf(nowMs)];
 }
 
-/** @param midnightMs as if it were UTC @returns when it is midnight in the zone */
+/**
+ * Returns the instant at which a day starts in `zone`.
+ * @param midnightMs Midnight UTC of that date.
+ */
 function startOf(midnightMs: number, zone: string): number {
-  const aheadMs = (wallMs: number): number => shownMs(wallMs, zone) - wallMs;
-  // The clocks may be changed between midnight there and midnight UTC.
+  const aheadMs = (wallMs: number): number => localTimeMs(wallMs, zone) - wallMs;
+  // Apply the offset twice, because a daylight saving change may fall between local and UTC midnight.
   return midnightMs - aheadMs(midnightMs - aheadMs(midnightMs));
 }
 
 export function periodOf([first, last]: Days, zone: string): { readonly from: number; readonly to: number } {
   const [from, to] = [startOf(Date.parse(first), zone), startOf(Date.parse(last) + DAY_MS, zone) - 1];
-  // A machine that has lost its time begins in 1970, and nothing is older.
+  // A machine that has lost its clock starts in 1970, so the start could otherwise be negative.
   return { from: Math.max(0, from), to };
 }

@@ -1,24 +1,24 @@
-/** What somebody types about a caller may move him: the words of the rules decide. */
+/** Actions on a live call. Symptoms that the agent types may reroute the caller, according to the keyword rules. */
 import { App, Button, Input, Popconfirm } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { PictureCall, PictureParty } from '../../../site-state/site-snapshot.ts';
-import { tellCause, tellComplaint } from '../model/describe-call.ts';
-import { ask } from '../../../ui/api.ts';
-import { findBegun, keepBegun } from '../../../ui/unsaved-input.ts';
+import type { SnapshotCall, SnapshotParty } from '../../../site-state/site-snapshot.ts';
+import { describeCause, describeComplaint } from '../model/describe-call.ts';
+import { callApi } from '../../../ui/api.ts';
+import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { useSite } from '../../../ui/site-context.ts';
-import { useSpeech } from '../../../ui/use-speech.ts';
+import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface Complaint {
   readonly callId: string;
   readonly text: string;
 }
 
-/** Whoever reads it has a caller on the line. */
+/** How long the outcome is shown. The agent is talking to the caller and needs time to read it. */
 const READ_SECONDS = 8;
 
-export function usePartyText(): (party: PictureParty | null) => string {
-  const { t, seat } = useSpeech();
+export function usePartyText(): (party: SnapshotParty | null) => string {
+  const { t, seat } = useTranslator();
   return (party) => {
     if (party === null) return '';
     if (party.kind === 'trunk') return party.number === '' ? t('calls.withheld') : party.number;
@@ -26,12 +26,14 @@ export function usePartyText(): (party: PictureParty | null) => string {
   };
 }
 
-/** Why it is an emergency, as a sentence. */
-export function useReasonText(): (call: PictureCall) => string {
-  const speech = useSpeech();
+/** Returns a function that explains why a call is an emergency. */
+export function useReasonText(): (call: SnapshotCall) => string {
+  const translator = useTranslator();
   return ({ emergency }) => {
-    if (emergency === null) return speech.t('calls.ordinary');
-    return emergency.trigger === '' ? speech.t('emergency.title') : tellCause(emergency.trigger, speech);
+    if (emergency === null) return translator.t('calls.ordinary');
+    return emergency.trigger === ''
+      ? translator.t('emergency.title')
+      : describeCause(emergency.trigger, translator);
   };
 }
 
@@ -40,16 +42,16 @@ interface Outcome {
   readonly isDone: boolean;
 }
 
-/** An order about a caller, answered by what came of it. */
-function useAct(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>) => void] {
-  const { t } = useSpeech();
+/** Runs a command on a call and shows its outcome. */
+function useCallAction(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>) => void] {
+  const { t } = useTranslator();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const act = (work: () => Promise<Outcome>): void => {
     setBusy(true);
     work()
       .then(
-        // Not waited for: it is over when the message has gone.
+        // Do not await the message: its promise resolves only when it disappears.
         ({ text, isDone }) => void message[isDone ? 'success' : 'warning'](text, READ_SECONDS),
         (error: unknown) => void message.error(errorText(t, error)),
       )
@@ -60,16 +62,16 @@ function useAct(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>
   return [isBusy, act];
 }
 
-/** Of a caller who is called back: nobody is on the line. */
-export function CallbackActs({ call: { callId } }: { readonly call: PictureCall }): ReactNode {
-  const { t } = useSpeech();
-  const [isBusy, act] = useAct();
+/** Actions for a callback request, whose caller is not on the line. */
+export function CallbackActions({ call: { callId } }: { readonly call: SnapshotCall }): ReactNode {
+  const { t } = useTranslator();
+  const [isBusy, act] = useCallAction();
   return (
     <Popconfirm
       title={t('calls.endCallbackSure')}
       onConfirm={() => {
         act(async () => {
-          const { isEnded } = await ask('POST /api/calls/:callId/callback/end', { params: { callId } });
+          const { isEnded } = await callApi('POST /api/calls/:callId/callback/end', { params: { callId } });
           return {
             text: t(isEnded ? 'calls.endCallbackDone' : 'calls.endCallbackTooLate'),
             isDone: isEnded,
@@ -82,18 +84,19 @@ export function CallbackActs({ call: { callId } }: { readonly call: PictureCall 
   );
 }
 
-export function CallActs({ call }: { readonly call: PictureCall }): ReactNode {
-  const speech = useSpeech();
-  const { t } = speech;
-  const [isBusy, act] = useAct();
-  // While call control restarts, its calls are out of the picture for a moment, and this with them.
+export function CallActions({ call }: { readonly call: SnapshotCall }): ReactNode {
+  const translator = useTranslator();
+  const { t } = translator;
+  const [isBusy, act] = useCallAction();
+  // Keep the text outside the component, which unmounts while a call control restart briefly removes its calls from the
+  // snapshot.
   const { accountId } = useSite().account;
   const [typed, setTyped] = useState(() => {
-    const begun = findBegun('complaint', accountId) as Complaint | undefined;
-    return begun?.callId === call.callId ? begun.text : '';
+    const unsaved = findUnsavedInput('complaint', accountId) as Complaint | undefined;
+    return unsaved?.callId === call.callId ? unsaved.text : '';
   });
   const keep = (text: string): void => {
-    keepBegun('complaint', accountId, text === '' ? undefined : { callId: call.callId, text }, true);
+    keepUnsavedInput('complaint', accountId, text === '' ? undefined : { callId: call.callId, text }, true);
   };
   const isEmergency = call.emergency !== null;
   const params = { callId: call.callId };
@@ -118,9 +121,9 @@ export function CallActs({ call }: { readonly call: PictureCall }): ReactNode {
         onClick={() => {
           act(async () => {
             const body = { text: typed };
-            const outcome = await ask('POST /api/calls/:callId/complaint', { params, body });
+            const outcome = await callApi('POST /api/calls/:callId/complaint', { params, body });
             keep('');
-            return tellComplaint(outcome, speech);
+            return describeComplaint(outcome, translator);
           });
         }}
       >
@@ -131,7 +134,7 @@ export function CallActs({ call }: { readonly call: PictureCall }): ReactNode {
           title={t(isEmergency ? 'calls.undoSure' : 'calls.undoMoveSure')}
           onConfirm={() => {
             act(async () => {
-              const { isUndone } = await ask('POST /api/calls/:callId/emergency/undo', { params });
+              const { isUndone } = await callApi('POST /api/calls/:callId/emergency/undo', { params });
               return { text: t(isUndone ? 'calls.undoDone' : 'calls.undoTooLate'), isDone: isUndone };
             });
           }}

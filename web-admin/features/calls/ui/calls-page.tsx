@@ -1,9 +1,9 @@
-/** Calls that are, and calls that were. */
+/** Page for live calls and CDRs. */
 import { Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { LiveCalls } from './live-calls.tsx';
-import { CallRecords } from './cdr-list.tsx';
+import { CdrWriter } from './cdr-list.tsx';
 
 export default function CallsPage(): ReactNode {
   const t = useTexts();
@@ -13,7 +13,7 @@ export default function CallsPage(): ReactNode {
       <Tabs
         items={[
           { key: 'live', label: t('calls.live'), children: <LiveCalls /> },
-          { key: 'records', label: t('calls.records'), children: <CallRecords /> },
+          { key: 'records', label: t('calls.records'), children: <CdrWriter /> },
         ]}
       />
     </>

@@ -1,30 +1,30 @@
-/** Records of calls: searched, read step by step, taken along for a spreadsheet. */
+/** CDR search, call step details and CSV export. */
 import { App, Button, DatePicker, Drawer, Form, Input, Select, Switch, Table, Tag, Timeline } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useCallback, useState, type ReactNode } from 'react';
-import type { CallRecord } from '../../../../cluster/store/cdr/cdr-read-port.ts';
-import { findTold, tellStep, tellTrigger } from '../model/describe-call.ts';
+import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.ts';
+import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { lastDays, periodOf, type Days } from '../model/whole-days.ts';
-import { ask, save } from '../../../ui/api.ts';
+import { callApi, download } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
-import { useSpoken, wordOf } from '../../../ui/i18n.tsx';
+import { useI18n, codeText } from '../../../ui/i18n.tsx';
 import { nodeNowMs } from '../../../ui/live.ts';
-import { OlderOnes, PAGE, useLongList } from '../../../ui/long-list.tsx';
-import { Shown } from '../../../ui/notice.tsx';
-import { callTakerName, departmentName, useSite } from '../../../ui/site-context.ts';
-import { useAsked } from '../../../ui/use-query.ts';
-import { useSpeech } from '../../../ui/use-speech.ts';
+import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
+import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
+import { useQuery } from '../../../ui/use-query.ts';
+import { useTranslator } from '../../../ui/use-translator.ts';
 
-interface Wanted {
+interface SearchValues {
   readonly days: Days;
   readonly number?: string;
   readonly department?: string;
   readonly isEmergency?: boolean;
 }
 
-function queryOf({ days, number, department, isEmergency }: Wanted, zone: string) {
+function queryOf({ days, number, department, isEmergency }: SearchValues, zone: string) {
   return {
     ...periodOf(days, zone),
     ...(number === undefined || number === '' ? {} : { number }),
@@ -33,15 +33,15 @@ function queryOf({ days, number, department, isEmergency }: Wanted, zone: string
   };
 }
 
-function Ladder({ callId, close }: { readonly callId: string; readonly close: () => void }): ReactNode {
-  const speech = useSpeech();
-  const { t, department, seat } = speech;
+function CallSteps({ callId, close }: { readonly callId: string; readonly close: () => void }): ReactNode {
+  const translator = useTranslator();
+  const { t, department, seat } = translator;
   const { settings } = useSite();
-  const read = useCallback(() => ask('GET /api/calls/:callId', { params: { callId } }), [callId]);
-  const [asked, again] = useAsked(read);
+  const read = useCallback(() => callApi('GET /api/calls/:callId', { params: { callId } }), [callId]);
+  const [asked, again] = useQuery(read);
   return (
     <Drawer open onClose={close} title={t('calls.ladder')} size={460}>
-      <Shown asked={asked} again={again}>
+      <QueryResult asked={asked} again={again}>
         {({ call, steps, triggers }) => (
           <>
             <p>
@@ -49,14 +49,14 @@ function Ladder({ callId, close }: { readonly callId: string; readonly close: ()
               {department(call.department ?? '')}
             </p>
             <Timeline
-              items={findTold(steps).map((step) => ({
+              items={visibleSteps(steps).map((step) => ({
                 content: (
                   <>
-                    <b>{wordOf(t, 'step', step.kind)}</b>{' '}
+                    <b>{codeText(t, 'step', step.kind)}</b>{' '}
                     <span className="hint">
                       {timeText(step.wallMs, settings.zone)} · {step.node.toUpperCase()}
                     </span>
-                    <div className="hint">{tellStep(step, speech)}</div>
+                    <div className="hint">{describeStep(step, translator)}</div>
                   </>
                 ),
               }))}
@@ -65,36 +65,36 @@ function Ladder({ callId, close }: { readonly callId: string; readonly close: ()
             <ul className="plain">
               {triggers.map((trigger) => (
                 <li key={trigger.triggerId}>
-                  {tellTrigger(trigger, speech)}{' '}
+                  {describeTrigger(trigger, translator)}{' '}
                   <span className="hint">{timeText(trigger.wallMs, settings.zone)}</span>
                 </li>
               ))}
             </ul>
           </>
         )}
-      </Shown>
+      </QueryResult>
     </Drawer>
   );
 }
 
 interface SearchProps {
-  /** With what it begins. */
-  readonly first: Wanted;
-  readonly search: (wanted: Wanted) => void;
+  /** The initial form values. */
+  readonly first: SearchValues;
+  readonly search: (wanted: SearchValues) => void;
 }
 
-/** As the calendar has them, in which a day is one of the browser. */
+/** Converts the days for the date picker, which works in the browser's time zone. */
 function shownDays([first, last]: Days): [Dayjs, Dayjs] {
   return [dayjs(first), dayjs(last)];
 }
 
 function Search({ first, search }: SearchProps): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory, settings } = useSite();
   const { message } = App.useApp();
-  const [form] = Form.useForm<Wanted>();
-  const saveAll = (wanted: Wanted): void => {
-    save('POST /api/calls/csv', { body: queryOf(wanted, settings.zone) }, 'calls.csv').catch(
+  const [form] = Form.useForm<SearchValues>();
+  const saveAll = (wanted: SearchValues): void => {
+    download('POST /api/calls/csv', { body: queryOf(wanted, settings.zone) }, 'calls.csv').catch(
       (error: unknown) => void message.error(errorText(t, error)),
     );
   };
@@ -139,7 +139,8 @@ function Search({ first, search }: SearchProps): ReactNode {
         </Button>
         <Button
           onClick={() => {
-            // As the form stands now, also when nobody has searched by it; it says itself what is wrong in it.
+            // Export with the current form values, even without a prior search. The form shows its own validation
+            // errors.
             form.validateFields().then(saveAll, () => undefined);
           }}
         >
@@ -150,21 +151,23 @@ function Search({ first, search }: SearchProps): ReactNode {
   );
 }
 
-function callIdOf({ callId }: CallRecord): string {
+function callIdOf({ callId }: Cdr): string {
   return callId;
 }
 
-export function CallRecords(): ReactNode {
-  const { t, language } = useSpoken();
+export function CdrWriter(): ReactNode {
+  const { t, language } = useI18n();
   const { settings, directory } = useSite();
-  const { seat } = useSpeech();
-  const [wanted, setWanted] = useState<Wanted>(() => ({ days: lastDays(1, nodeNowMs(), settings.zone) }));
+  const { seat } = useTranslator();
+  const [wanted, setWanted] = useState<SearchValues>(() => ({
+    days: lastDays(1, nodeNowMs(), settings.zone),
+  }));
   const [chosen, setChosen] = useState<string>();
   const read = useCallback(
-    (last: CallRecord | undefined) => {
+    (last: Cdr | undefined) => {
       const before = last === undefined ? {} : { beforeMs: last.openedWallMs, beforeId: last.callId };
-      const body = { ...queryOf(wanted, settings.zone), ...before, limit: PAGE };
-      return ask('POST /api/calls/search', { body });
+      const body = { ...queryOf(wanted, settings.zone), ...before, limit: PAGE_SIZE };
+      return callApi('POST /api/calls/search', { body });
     },
     [wanted, settings.zone],
   );
@@ -174,7 +177,7 @@ export function CallRecords(): ReactNode {
     {
       title: t('records.opened'),
       key: 'opened',
-      render: (_: unknown, { openedWallMs, callId }: CallRecord) => (
+      render: (_: unknown, { openedWallMs, callId }: Cdr) => (
         <button
           type="button"
           className="plain-link"
@@ -189,13 +192,13 @@ export function CallRecords(): ReactNode {
     {
       title: t('calls.caller'),
       key: 'caller',
-      render: (_: unknown, { caller }: CallRecord) => (caller === '' ? t('calls.withheld') : seat(caller)),
+      render: (_: unknown, { caller }: Cdr) => (caller === '' ? t('calls.withheld') : seat(caller)),
     },
     { title: t('calls.dialled'), dataIndex: 'dialled', key: 'dialled' },
     {
       title: t('calls.department'),
       key: 'department',
-      render: (_: unknown, { department, isEmergency }: CallRecord) => (
+      render: (_: unknown, { department, isEmergency }: Cdr) => (
         <>
           {isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}
           {departmentName(directory, department, language)}
@@ -203,39 +206,39 @@ export function CallRecords(): ReactNode {
       ),
     },
     {
-      title: t('records.callTaker'),
+      title: t('records.agent'),
       key: 'taker',
-      render: (_: unknown, { callTaker }: CallRecord) => callTakerName(directory, callTaker),
+      render: (_: unknown, { agent }: Cdr) => agentName(directory, agent),
     },
     {
       title: t('calls.waited'),
       key: 'waited',
-      render: (_: unknown, { waitedMs }: CallRecord) => duration(waitedMs),
+      render: (_: unknown, { waitedMs }: Cdr) => duration(waitedMs),
     },
     {
       title: t('records.talked'),
       key: 'talked',
-      render: (_: unknown, { talkedMs }: CallRecord) => duration(talkedMs),
+      render: (_: unknown, { talkedMs }: Cdr) => duration(talkedMs),
     },
     {
       title: t('records.end'),
       key: 'end',
-      render: (_: unknown, { endReason, endedWallMs }: CallRecord) =>
-        endedWallMs === null ? t('records.open') : wordOf(t, 'end', endReason ?? ''),
+      render: (_: unknown, { endReason, endedWallMs }: Cdr) =>
+        endedWallMs === null ? t('records.open') : codeText(t, 'end', endReason ?? ''),
     },
-    { title: t('calls.node'), key: 'node', render: (_: unknown, { node }: CallRecord) => node.toUpperCase() },
+    { title: t('calls.node'), key: 'node', render: (_: unknown, { node }: Cdr) => node.toUpperCase() },
   ];
   return (
     <>
       <Search
         first={wanted}
         search={(next) => {
-          // The same again: what is there stays until the answer has come.
+          // For an unchanged query, keep the current results until the response arrives.
           if (JSON.stringify(next) === JSON.stringify(wanted)) again();
           else setWanted(next);
         }}
       />
-      <Shown
+      <QueryResult
         asked={asked}
         again={again}
         isEmpty={(calls) => calls.length === 0}
@@ -243,7 +246,7 @@ export function CallRecords(): ReactNode {
       >
         {() => (
           <>
-            <Table<CallRecord>
+            <Table<Cdr>
               size="small"
               rowKey="callId"
               columns={columns}
@@ -251,12 +254,12 @@ export function CallRecords(): ReactNode {
               pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
               scroll={{ x: 'max-content' }}
             />
-            <OlderOnes isWhole={isWhole} readOlder={readOlder} />
+            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
           </>
         )}
-      </Shown>
+      </QueryResult>
       {chosen === undefined ? null : (
-        <Ladder
+        <CallSteps
           callId={chosen}
           close={() => {
             setChosen(undefined);

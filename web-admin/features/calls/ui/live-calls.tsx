@@ -1,62 +1,62 @@
-/** Every call that is up: where it is, since when, and why. */
+/** Lists all active calls with their state, duration and emergency reason. */
 import { Drawer, Empty, Skeleton, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { PictureCall } from '../../../site-state/site-snapshot.ts';
+import type { SnapshotCall } from '../../../site-state/site-snapshot.ts';
 import { durationText, useNow } from '../../../ui/clock.ts';
-import { useSpoken, useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
-import { CallActs, CallbackActs, usePartyText, useReasonText } from './call-actions.tsx';
+import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
 
-function StateTag({ call }: { readonly call: PictureCall }): ReactNode {
+function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
   const t = useTexts();
   const { callback, state, waitingSinceWallMs } = call;
   if (callback !== undefined)
-    return <Tag color={callback === 'givenUp' ? 'red' : 'gold'}>{wordOf(t, 'callback', callback)}</Tag>;
+    return <Tag color={callback === 'givenUp' ? 'red' : 'gold'}>{codeText(t, 'callback', callback)}</Tag>;
   return waitingSinceWallMs === null ? (
-    <Tag color={state === 'talking' ? 'green' : 'default'}>{wordOf(t, 'callState', state)}</Tag>
+    <Tag color={state === 'talking' ? 'green' : 'default'}>{codeText(t, 'callState', state)}</Tag>
   ) : (
     <Tag color="gold">{t('callState.waiting')}</Tag>
   );
 }
 
-function CallDrawer({ call, close }: { readonly call: PictureCall; readonly close: () => void }): ReactNode {
-  const { t, language } = useSpoken();
+function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly close: () => void }): ReactNode {
+  const { t, language } = useI18n();
   const { directory, account } = useSite();
   const party = usePartyText();
   const reason = useReasonText();
   const nowMs = useNow();
-  const place = useLive().picture?.addresses.find(({ home }) => home === call.home);
-  const mayAct = hasRole(account, 'dutyManager', 'supervisor', 'callTaker');
-  const Acts = call.callback === undefined ? CallActs : CallbackActs;
-  const facts = [
+  const serviceAddress = useLive().picture?.addresses.find(({ home }) => home === call.home);
+  const mayAct = hasRole(account, 'dutyManager', 'supervisor', 'agent');
+  const Actions = call.callback === undefined ? CallActions : CallbackActions;
+  const details = [
     [t('calls.caller'), party(call.caller)],
     [t('calls.dialled'), call.dialled],
     [t('calls.department'), departmentName(directory, call.departmentId, language)],
     [t('calls.with'), party(call.other)],
     [t('calls.since'), durationText(nowMs - call.openedWallMs)],
     [t('calls.node'), call.node.toUpperCase()],
-    [t('calls.address'), place?.address ?? ''],
-    [t('address.generation'), String(place?.generation ?? '')],
+    [t('calls.address'), serviceAddress?.address ?? ''],
+    [t('address.generation'), String(serviceAddress?.generation ?? '')],
     [t('calls.reason'), reason(call)],
   ] as const;
   return (
     <Drawer open onClose={close} title={t('calls.one')} size={420}>
       <dl className="facts">
-        {facts.map(([name, value]) => (
+        {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value === '' ? '—' : value}</dd>
           </div>
         ))}
       </dl>
-      {mayAct ? <Acts call={call} /> : null}
+      {mayAct ? <Actions call={call} /> : null}
     </Drawer>
   );
 }
 
 export function LiveCalls(): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { picture } = useLive();
   const { directory } = useSite();
   const party = usePartyText();
@@ -68,7 +68,7 @@ export function LiveCalls(): ReactNode {
     {
       title: t('calls.state'),
       key: 'state',
-      render: (_: unknown, one: PictureCall) => (
+      render: (_: unknown, one: SnapshotCall) => (
         <>
           {one.emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
           <StateTag call={one} />
@@ -78,7 +78,7 @@ export function LiveCalls(): ReactNode {
     {
       title: t('calls.caller'),
       key: 'caller',
-      render: (_: unknown, one: PictureCall) => (
+      render: (_: unknown, one: SnapshotCall) => (
         <button
           type="button"
           className="plain-link"
@@ -94,12 +94,12 @@ export function LiveCalls(): ReactNode {
     {
       title: t('calls.department'),
       key: 'department',
-      render: (_: unknown, one: PictureCall) => departmentName(directory, one.departmentId, language),
+      render: (_: unknown, one: SnapshotCall) => departmentName(directory, one.departmentId, language),
     },
     {
       title: t('calls.place'),
       key: 'place',
-      render: (_: unknown, one: PictureCall) =>
+      render: (_: unknown, one: SnapshotCall) =>
         one.ringingSeatIds.length > 0
           ? t('calls.rings', {
               seats: one.ringingSeatIds
@@ -113,19 +113,23 @@ export function LiveCalls(): ReactNode {
     {
       title: t('calls.waited'),
       key: 'waited',
-      render: (_: unknown, one: PictureCall) =>
+      render: (_: unknown, one: SnapshotCall) =>
         one.waitingSinceWallMs === null ? '' : durationText(nowMs - one.waitingSinceWallMs),
     },
     {
       title: t('calls.since'),
       key: 'since',
-      render: (_: unknown, one: PictureCall) => durationText(nowMs - one.openedWallMs),
+      render: (_: unknown, one: SnapshotCall) => durationText(nowMs - one.openedWallMs),
     },
-    { title: t('calls.node'), key: 'node', render: (_: unknown, one: PictureCall) => one.node.toUpperCase() },
+    {
+      title: t('calls.node'),
+      key: 'node',
+      render: (_: unknown, one: SnapshotCall) => one.node.toUpperCase(),
+    },
   ];
   return (
     <>
-      <Table<PictureCall>
+      <Table<SnapshotCall>
         size="small"
         rowKey="callId"
         columns={columns}

@@ -1,4 +1,4 @@
-/** Documents in versions: what there was, what counts now, and the way back. */
+/** Components for versioned configurations: the history, the active version and rollback. */
 import { App, Button, Popconfirm, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { VersionView } from '../api.ts';
@@ -9,8 +9,8 @@ import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { toApiError } from '../../../ui/use-query.ts';
 
-/** Does what somebody wants, says that it is done, and shows how all is now; or says why not. */
-export function useActs(again: () => void) {
+/** Runs a user action, shows its success message or error, and reloads the data. */
+export function useActions(again: () => void) {
   const { message } = App.useApp();
   const [error, setError] = useState<ApiError>();
   const [isBusy, setBusy] = useState(false);
@@ -25,7 +25,7 @@ export function useActs(again: () => void) {
         },
         (problem: unknown) => {
           setError(toApiError(problem));
-          // Somebody else may have been quicker.
+          // Reload anyway, because another user may have made a change first.
           again();
         },
       )
@@ -36,14 +36,14 @@ export function useActs(again: () => void) {
   return { act, isBusy, notice: error === undefined ? null : <ErrorNotice error={error} /> };
 }
 
-/** @returns what going back would activate */
+/** Returns the version that a rollback would activate. */
 function findPrevious(versions: readonly VersionView[]): VersionView | undefined {
   return versions
     .filter((one) => !one.isActive && !one.isRolledBack && one.activatedWallMs !== null)
     .sort((a, b) => (b.activatedWallMs ?? 0) - (a.activatedWallMs ?? 0))[0];
 }
 
-/** @returns 0 for none */
+/** Returns the active version number, or 0 if there is none. */
 function findActive(versions: readonly VersionView[]): number {
   return versions.find(({ isActive }) => isActive)?.version ?? 0;
 }
@@ -51,7 +51,7 @@ function findActive(versions: readonly VersionView[]): number {
 export function RollBackButton(props: {
   readonly versions: readonly VersionView[];
   readonly isBusy: boolean;
-  /** @param insteadOf which is active as the button has it */
+  /** @param insteadOf The version that the page shows as active. */
   readonly rollBack: (insteadOf: number) => void;
 }): ReactNode {
   const t = useTexts();
@@ -71,11 +71,11 @@ export function RollBackButton(props: {
 export function VersionsTable(props: {
   readonly versions: readonly VersionView[];
   readonly mayChange: boolean;
-  /** @param insteadOf which is active as the table shows it, 0 for none */
+  /** @param insteadOf The version that the table shows as active, or 0 if there is none. */
   readonly activate: (version: number, insteadOf: number) => void;
-  /** What somebody should know before he activates it. */
+  /** Returns a warning to show before a version is activated. */
   readonly hint?: (version: number) => string;
-  /** What else can be done with one that is not active. */
+  /** Renders additional actions for an inactive version. */
   readonly more?: (version: number) => ReactNode;
 }): ReactNode {
   const { versions, mayChange, activate, hint, more } = props;

@@ -1,13 +1,13 @@
-/** Two steps: a password, then a second factor; the very first time, a code of the node and an account. */
+/** The login page: a password, then 2FA. On a new site it first creates an account with the one-time code. */
 import { App, Button, Card, Divider, Form, Input, QRCode, Steps, Typography, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { SessionView } from '../api.ts';
-import { ask, type ApiError } from '../../../ui/api.ts';
-import { useSending } from '../../../ui/form-frame.tsx';
-import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { callApi, type ApiError } from '../../../ui/api.ts';
+import { useSubmission } from '../../../ui/form-frame.tsx';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LanguageButton } from '../../../ui/language-button.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
-import { showPasskey } from '../../../ui/passkeys.ts';
+import { authenticateWithPasskey } from '../../../ui/passkeys.ts';
 import { toApiError } from '../../../ui/use-query.ts';
 import { useTitle } from '../../../ui/use-title.ts';
 import type { GateProps } from '../../../ui/gate.tsx';
@@ -21,14 +21,14 @@ interface StepProps {
 function PasswordStep({ setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ name: string; password: string }>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   return (
     <Form
       form={form}
       layout="vertical"
       requiredMark={false}
       onFinish={(body) => {
-        send(() => ask('POST /api/session', { body }), setSession);
+        send(() => callApi('POST /api/session', { body }), setSession);
       }}
     >
       <Form.Item
@@ -56,7 +56,7 @@ function PasswordStep({ setSession }: StepProps): ReactNode {
 function FirstStep({ setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ code: string; name: string; displayName: string; password: string }>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   const needed = [{ required: true, message: t('login.needed') }];
   return (
     <Form
@@ -64,7 +64,7 @@ function FirstStep({ setSession }: StepProps): ReactNode {
       layout="vertical"
       requiredMark={false}
       onFinish={(body) => {
-        send(() => ask('POST /api/session/first', { body }), setSession);
+        send(() => callApi('POST /api/session/first', { body }), setSession);
       }}
     >
       <Typography.Paragraph>{t('first.intro')}</Typography.Paragraph>
@@ -93,18 +93,18 @@ function FirstStep({ setSession }: StepProps): ReactNode {
   );
 }
 
-/** What the second step sends; whoever was too slow for it begins with the first one again. */
+/** Submits the 2FA step, and returns to the password step if the 2FA token has expired. */
 function useStep(setSession: StepProps['setSession'], form?: FormInstance) {
   const t = useTexts();
   const { message } = App.useApp();
-  const sending = useSending(form);
+  const sending = useSubmission(form);
   const send = (work: () => Promise<SessionView>): void => {
     sending.send(
       () =>
         work().catch((error: unknown) => {
           if (toApiError(error).body.code !== 'PANEL_NOT_LOGGED_IN') throw error;
           void message.warning(t('second.over'));
-          return ask('GET /api/session');
+          return callApi('GET /api/session');
         }),
       setSession,
     );
@@ -128,7 +128,7 @@ function CodeForm({
       layout="vertical"
       requiredMark={false}
       onFinish={({ code }) => {
-        send(() => ask('POST /api/session/totp', { body: { code: code.replaceAll(' ', '') } }));
+        send(() => callApi('POST /api/session/totp', { body: { code: code.replaceAll(' ', '') } }));
       }}
     >
       <Form.Item name="code" label={label} rules={[{ required: true, message: t('second.codeNeeded') }]}>
@@ -155,7 +155,7 @@ function EnrolStep({ setSession }: StepProps): ReactNode {
   const [error, setError] = useState<ApiError>();
   useEffect(() => {
     let isCurrent = true;
-    ask('POST /api/session/totp/enrol').then(
+    callApi('POST /api/session/totp/enrol').then(
       (answer) => {
         if (isCurrent) setMade(answer);
       },
@@ -196,8 +196,8 @@ function PasskeyButton({ setSession }: StepProps): ReactNode {
   const { isBusy, notice, send } = useStep(setSession);
   const use = (): void => {
     send(async () => {
-      const response = await showPasskey(await ask('POST /api/session/passkey/options'));
-      return ask('POST /api/session/passkey', { body: { response } });
+      const response = await authenticateWithPasskey(await callApi('POST /api/session/passkey/options'));
+      return callApi('POST /api/session/passkey', { body: { response } });
     });
   };
   return (
@@ -213,12 +213,12 @@ function PasskeyButton({ setSession }: StepProps): ReactNode {
 function SecondStep(props: StepProps): ReactNode {
   const t = useTexts();
   const { session, setSession } = props;
-  const { isBusy, send } = useSending();
+  const { isBusy, send } = useSubmission();
   const back = (): void => {
     send(async () => {
-      // Over already: then it is the first step all the same.
-      await ask('DELETE /api/session/second').catch(() => undefined);
-      return ask('GET /api/session');
+      // Ignore errors: an expired 2FA token also leads back to the password step.
+      await callApi('DELETE /api/session/second').catch(() => undefined);
+      return callApi('GET /api/session');
     }, setSession);
   };
   return (
@@ -233,26 +233,26 @@ function SecondStep(props: StepProps): ReactNode {
   );
 }
 
-/** What the browser has come back from the sign-in page of the hospital with; it is used once and leaves the address. */
-function takeHouseAnswer(): string | undefined {
+/** Returns the query of a single sign-on callback and removes it from the URL, because it is single-use. */
+function takeSsoCallback(): string | undefined {
   const { search, pathname, hash } = window.location;
   if (!/[?&]state=/.test(search)) return undefined;
   window.history.replaceState(null, '', `${pathname}${hash}`);
   return search;
 }
 
-function HouseButton({ session, setSession }: StepProps): ReactNode {
-  const { t, language } = useSpoken();
-  const { isBusy, notice, send } = useSending();
+function SsoButton({ session, setSession }: StepProps): ReactNode {
+  const { t, language } = useI18n();
+  const { isBusy, notice, send } = useSubmission();
   useEffect(() => {
-    const query = takeHouseAnswer();
+    const query = takeSsoCallback();
     if (query !== undefined)
-      send(() => ask('POST /api/session/house/answer', { body: { query } }), setSession);
-    // Once, when the page opens.
+      send(() => callApi('POST /api/session/house/answer', { body: { query } }), setSession);
+    // Run once, when the page opens.
   }, []);
   const leave = (): void => {
     send(async () => {
-      const { url } = await ask('POST /api/session/house');
+      const { url } = await callApi('POST /api/session/house');
       window.location.assign(url);
       return session;
     }, setSession);
@@ -288,20 +288,20 @@ function LoginFrame({ node, children }: { readonly node: string; readonly childr
   );
 }
 
-/** Whoever has given the password knows it, too. */
+/** Requires the user to replace an assigned password, which the administrator also knows. */
 export function GivenPasswordPage({ session, setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [error, setError] = useState<ApiError>();
-  const goOn = (): void => {
-    ask('GET /api/session').then(setSession, (problem: unknown) => {
+  const reloadSession = (): void => {
+    callApi('GET /api/session').then(setSession, (problem: unknown) => {
       setError(toApiError(problem));
     });
   };
   return (
     <LoginFrame node={session.node}>
       <Typography.Paragraph>{t('given.intro')}</Typography.Paragraph>
-      {error === undefined ? null : <ErrorNotice error={error} again={goOn} />}
-      <PasswordForm onDone={goOn} />
+      {error === undefined ? null : <ErrorNotice error={error} again={reloadSession} />}
+      <PasswordForm onDone={reloadSession} />
     </LoginFrame>
   );
 }
@@ -325,7 +325,7 @@ export function LoginPage(props: StepProps & GateProps): ReactNode {
       ) : (
         <>
           <PasswordStep {...props} />
-          <HouseButton {...props} />
+          <SsoButton {...props} />
         </>
       )}
     </LoginFrame>

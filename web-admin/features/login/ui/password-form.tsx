@@ -1,18 +1,18 @@
-/** A new password of one's own. */
+/** Form for changing the user's own password. */
 import { App, Button, Form, Input } from 'antd';
 import type { ReactNode } from 'react';
-import { ask } from '../../../ui/api.ts';
-import { useSending } from '../../../ui/form-frame.tsx';
+import { callApi } from '../../../ui/api.ts';
+import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 
 export function PasswordForm({ onDone }: { readonly onDone?: () => void }): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const [form] = Form.useForm<{ old: string; password: string }>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   const change = (body: { old: string; password: string }): void => {
     send(
-      () => ask('POST /api/session/password', { body }),
+      () => callApi('POST /api/session/password', { body }),
       () => {
         form.resetFields();
         void message.success(t('settings.passwordDone'));

@@ -1,15 +1,18 @@
-/** The way out, which is the same from every page. */
+/** Logout, shared by all pages. */
 import { App } from 'antd';
 import type { SessionView } from '../api.ts';
-import { ask } from '../../../ui/api.ts';
-import { keepBegun } from '../../../ui/unsaved-input.ts';
+import { callApi } from '../../../ui/api.ts';
+import { keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { toApiError } from '../../../ui/use-query.ts';
 
-/** After the end of a session: what the login page offers, such as the button of the hospital, stands in the answer. */
+/**
+ * Shows the login page after a session ends. It fetches the session state, which lists the login options such as single
+ * sign-on.
+ */
 export function showLogin(setSession: (session: SessionView) => void): void {
-  ask('GET /api/session').then(setSession, () => {
+  callApi('GET /api/session').then(setSession, () => {
     setSession({ state: 'none', isFirst: false, node: '' });
   });
 }
@@ -19,18 +22,18 @@ export function useLogOut(): () => void {
   const { account, setSession } = useSite();
   const { message } = App.useApp();
   return () => {
-    ask('DELETE /api/session')
+    callApi('DELETE /api/session')
       .catch((error: unknown) => {
-        // It was over already.
+        // A 401 means that the session had already ended.
         if (toApiError(error).status !== 401) throw error;
       })
       .then(
         () => {
-          // Words of a patient are not for whoever sits here next.
-          keepBegun('complaint', account.accountId, undefined);
+          // The next user at this desk must not see the patient's symptoms.
+          keepUnsavedInput('complaint', account.accountId, undefined);
           showLogin(setSession);
         },
-        // The node may be dying: the session would still be there for whoever comes next.
+        // The node may be failing. Warn the user, because the session is still open to the next person at this desk.
         () => void message.error(t('head.notLoggedOut')),
       );
   };

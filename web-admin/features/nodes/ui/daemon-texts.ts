@@ -1,4 +1,4 @@
-/** What the node service says of a daemon, in the language of the page; what is not known here is shown as it was said. */
+/** Translates the node service's daemon status details. Unknown details are shown unchanged. */
 import type { Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/texts-zh.ts';
 
@@ -18,8 +18,8 @@ const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
 ];
 
 export function daemonDetail(t: Texts, detail: string): string {
-  for (const [said, key] of DETAILS) {
-    const found = said.exec(detail);
+  for (const [pattern, key] of DETAILS) {
+    const found = pattern.exec(detail);
     if (found !== null)
       return t(key, { of: (found.groups?.['of'] ?? '').replace(/^[a-z]$/, (id) => id.toUpperCase()) });
   }

@@ -1,15 +1,15 @@
-/** Of a node that was switched on and may not do everything yet: what that means, and how two persons end it. */
+/** Notice for an isolated or fenced node: what that means, and how to end it with a two-person approval. */
 import { Alert, App, Button, Form, Input } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { mayAsk } from '../../../auth/model/approval-actions.ts';
-import { ask } from '../../../ui/api.ts';
+import { mayRequest } from '../../../auth/model/approval-actions.ts';
+import { callApi } from '../../../ui/api.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 
 const VALID_HOURS = 1;
 
-export function IslandNotice({
+export function IsolationNotice({
   node,
   isFenced,
 }: {
@@ -20,10 +20,10 @@ export function IslandNotice({
   const { account } = useSite();
   const { message } = App.useApp();
   const [isAsking, setAsking] = useState(false);
-  const sentence = t('approvalAction.endIsland', { subject: node.toUpperCase() });
+  const sentence = t('approvalAction.endIsolation', { subject: node.toUpperCase() });
   const send = async ({ reason }: { readonly reason: string }): Promise<void> => {
-    await ask('POST /api/approvals', {
-      body: { kind: 'endIsland', subject: node, reason, hours: VALID_HOURS },
+    await callApi('POST /api/approvals', {
+      body: { kind: 'endIsolation', subject: node, reason, hours: VALID_HOURS },
     });
     void message.success(t('island.asked'));
   };
@@ -46,7 +46,7 @@ export function IslandNotice({
         description={
           <>
             <p>{t(isFenced ? 'fenced.text' : 'island.text')}</p>
-            {mayAsk('endIsland', account.roles) ? button : null}
+            {mayRequest('endIsolation', account.roles) ? button : null}
           </>
         }
         className="gap-below"

@@ -1,19 +1,19 @@
-/** Every machine: what runs on it, what it holds, and what would happen if it died now. */
+/** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { RESTARTABLE, type RestartableService } from '../../../../firmware-config/schema/restartable.ts';
-import type { LivePicture, PictureNode } from '../../../site-state/site-snapshot.ts';
-import { ask } from '../../../ui/api.ts';
+import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
+import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
-import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { toApiError } from '../../../ui/use-query.ts';
 import { moodOf } from '../../overview/ui/site-topology.tsx';
-import { decideLoss } from '../../../site-state/model/decide-loss.ts';
+import { decideFailureImpact } from '../../../site-state/model/decide-failure-impact.ts';
 import { daemonDetail } from './daemon-texts.ts';
-import { IslandNotice } from './isolation-notice.tsx';
+import { IsolationNotice } from './isolation-notice.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
 
 const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
@@ -22,13 +22,19 @@ function moodColour(state: string): string {
   return Object.hasOwn(MOODS, state) ? MOODS[state as keyof typeof MOODS] : 'default';
 }
 
-function Loss({ node, picture }: { readonly node: PictureNode; readonly picture: LivePicture }): ReactNode {
+function FailureImpactSection({
+  node,
+  picture,
+}: {
+  readonly node: SnapshotNode;
+  readonly picture: SiteSnapshot;
+}): ReactNode {
   const t = useTexts();
   return (
     <section className="loss">
       <h3>{t('loss.title')}</h3>
       <ul>
-        {decideLoss(node, picture).map(({ code, params }) => (
+        {decideFailureImpact(node, picture).map(({ code, params }) => (
           <li key={code}>{t(`loss.${code}`, params)}</li>
         ))}
       </ul>
@@ -42,13 +48,13 @@ function MoveButton({ home, holder }: { readonly home: string; readonly holder: 
   const [isBusy, setBusy] = useState(false);
   const move = (): void => {
     setBusy(true);
-    ask('POST /api/addresses/:home/move', { params: { home } })
+    callApi('POST /api/addresses/:home/move', { params: { home } })
       .then(
         () => {
           void message.success(t('move.done'));
         },
         (error: unknown) => {
-          // The page is served by the address that has moved: the answer had no way back.
+          // If the page is served from the address that moved, the response is lost.
           if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.unheard'));
           else void message.error(errorText(t, error));
         },
@@ -66,14 +72,14 @@ function MoveButton({ home, holder }: { readonly home: string; readonly holder: 
   );
 }
 
-function DrainButton({ node }: { readonly node: PictureNode }): ReactNode {
+function DrainButton({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const { nodeId, isDraining } = node;
   const drain = (): void => {
     setBusy(true);
-    ask('POST /api/nodes/:node/drain', { params: { node: nodeId }, body: { isDraining: !isDraining } })
+    callApi('POST /api/nodes/:node/drain', { params: { node: nodeId }, body: { isDraining: !isDraining } })
       .then(
         () => void message.success(t('drain.done')),
         (error: unknown) => void message.error(errorText(t, error)),
@@ -99,19 +105,19 @@ function DrainButton({ node }: { readonly node: PictureNode }): ReactNode {
   );
 }
 
-/** A node without a partner keeps no copy of one. */
-function restartableOf({ daemons }: PictureNode): readonly RestartableService[] {
+/** Lists the restartable services. A node without a partner has no replica of a partner's Redis. */
+function restartableOf({ daemons }: SnapshotNode): readonly RestartableService[] {
   const hasCopy = daemons.some(({ name }) => name === 'redis-partner');
   return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasCopy);
 }
 
-function RestartButton({ node }: { readonly node: PictureNode }): ReactNode {
+function RestartButton({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
   const { message, modal } = App.useApp();
   const { nodeId } = node;
   const restart = async (service: RestartableService): Promise<void> => {
     try {
-      await ask('POST /api/nodes/:node/services/:service/restart', { params: { node: nodeId, service } });
+      await callApi('POST /api/nodes/:node/services/:service/restart', { params: { node: nodeId, service } });
       void message.success(t('restart.done', { service }));
     } catch (error) {
       void message.error(errorText(t, error));
@@ -127,7 +133,7 @@ function RestartButton({ node }: { readonly node: PictureNode }): ReactNode {
   };
   const items = restartableOf(node).map((service) => ({
     key: service,
-    label: `${wordOf(t, 'daemonRole', service)} · ${service}`,
+    label: `${codeText(t, 'daemonRole', service)} · ${service}`,
     onClick: () => {
       confirm(service);
     },
@@ -143,8 +149,8 @@ function Addresses({
   node,
   picture,
 }: {
-  readonly node: PictureNode;
-  readonly picture: LivePicture;
+  readonly node: SnapshotNode;
+  readonly picture: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   const { account } = useSite();
@@ -165,10 +171,10 @@ function Addresses({
 }
 
 const GB = 1e9;
-/** Of a certificate that does not end (RFC 5280 4.1.2.5), about which nobody has to do anything. */
+/** The expiry date of a certificate that never expires (RFC 5280 4.1.2.5), which is not worth showing. */
 const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
 
-function Machine({ node }: { readonly node: PictureNode }): ReactNode {
+function Machine({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
   const { disk, certificates } = node;
@@ -184,13 +190,13 @@ function Machine({ node }: { readonly node: PictureNode }): ReactNode {
   return lines.length === 0 ? null : <p className="hint">{lines.join(' · ')}</p>;
 }
 
-/** What is compared all the time, and what came of it: for whoever asks at night whether something hangs. */
-function Reconciled({ node }: { readonly node: PictureNode }): ReactNode {
+/** Shows the reconciler's checks and their results, so that an operator can see whether anything is stuck. */
+function Reconciled({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
   const sentences = node.reconciled.map(({ what, wrong, repaired, atWallMs }) => {
     const found = wrong === 0 ? t('reconciled.fine') : t('reconciled.wrong', { count: wrong });
     const mended = repaired === 0 ? '' : ` (${t('reconciled.repaired', { count: repaired })})`;
-    return `${wordOf(t, 'reconciled', what)}: ${atWallMs === undefined ? t('reconciled.notYet') : found + mended}`;
+    return `${codeText(t, 'reconciled', what)}: ${atWallMs === undefined ? t('reconciled.notYet') : found + mended}`;
   });
   if (sentences.length === 0) return null;
   return (
@@ -204,8 +210,8 @@ function NodeCard({
   node,
   picture,
 }: {
-  readonly node: PictureNode;
-  readonly picture: LivePicture;
+  readonly node: SnapshotNode;
+  readonly picture: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   const { settings, account } = useSite();
@@ -214,14 +220,14 @@ function NodeCard({
   const title = (
     <>
       <span className={`dot dot-${mood}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
-      <span className="node-place">{wordOf(t, 'place', node.place)}</span>
+      <span className="node-place">{codeText(t, 'place', node.place)}</span>
     </>
   );
   return (
     <Card size="small" title={title} extra={node.address}>
       {node.state === 'fresh' ? null : (
         <p className="bad-text">
-          {wordOf(t, 'nodeState', node.state)}
+          {codeText(t, 'nodeState', node.state)}
           {node.seenWallMs === null
             ? ''
             : ` · ${t('node.seen', { time: timeText(node.seenWallMs, settings.zone, true) })}`}
@@ -235,7 +241,9 @@ function NodeCard({
             : t('node.backlog', { count: node.backlog, age: durationText(node.backlogAgeMs) })}
         </p>
       ) : null}
-      {node.islandSinceWallMs === null ? null : <IslandNotice node={node.nodeId} isFenced={node.isFenced} />}
+      {node.isolatedSinceWallMs === null ? null : (
+        <IsolationNotice node={node.nodeId} isFenced={node.isFenced} />
+      )}
       <Addresses node={node} picture={picture} />
       {mayOperate && node.state === 'fresh' ? (
         <Space className="node-orders">
@@ -254,14 +262,16 @@ function NodeCard({
             dataIndex: 'name',
             render: (name: string) => (
               <>
-                {wordOf(t, 'daemonRole', name)} <div className="hint">{name}</div>
+                {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
               </>
             ),
           },
           {
             title: t('daemon.state'),
             dataIndex: 'state',
-            render: (state: string) => <Tag color={moodColour(state)}>{wordOf(t, 'daemonState', state)}</Tag>,
+            render: (state: string) => (
+              <Tag color={moodColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
+            ),
           },
           {
             title: t('daemon.detail'),
@@ -272,7 +282,7 @@ function NodeCard({
       />
       <Machine node={node} />
       <Reconciled node={node} />
-      <Loss node={node} picture={picture} />
+      <FailureImpactSection node={node} picture={picture} />
     </Card>
   );
 }

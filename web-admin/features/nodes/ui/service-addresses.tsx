@@ -1,12 +1,12 @@
-/** Who answers on which service address, and what became of the calls when it went from one node to the other. */
+/** Shows the owner of each service address, and the outcome for calls in recent takeovers. */
 import { Card, Table, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { LivePicture, PictureAddress, PictureTakeover } from '../../../site-state/site-snapshot.ts';
+import type { SiteSnapshot, SnapshotAddress, SnapshotTakeover } from '../../../site-state/site-snapshot.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 
-function Owners({ addresses }: { readonly addresses: readonly PictureAddress[] }): ReactNode {
+function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] }): ReactNode {
   const t = useTexts();
   return (
     <Table
@@ -37,7 +37,7 @@ function Owners({ addresses }: { readonly addresses: readonly PictureAddress[] }
   );
 }
 
-function Takeovers({ takeovers }: { readonly takeovers: readonly PictureTakeover[] }): ReactNode {
+function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeover[] }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
   return (
@@ -80,7 +80,7 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly PictureTakeover
   );
 }
 
-export function ServiceAddresses({ picture }: { readonly picture: LivePicture }): ReactNode {
+export function ServiceAddresses({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   return (
     <Card size="small" title={t('address.title')} className="gap-below">

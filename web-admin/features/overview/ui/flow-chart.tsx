@@ -1,4 +1,4 @@
-/** Calls and waiting callers since this page was opened, at most the last quarter of an hour. */
+/** Chart of active and waiting calls since the page was opened, for at most 15 minutes. */
 import { LineChart } from 'echarts/charts';
 import { AriaComponent, GridComponent, LegendComponent, TooltipComponent } from 'echarts/components';
 import { init, use, type ECharts } from 'echarts/core';
@@ -12,30 +12,30 @@ import { useSite } from '../../../ui/site-context.ts';
 
 use([LineChart, GridComponent, TooltipComponent, LegendComponent, AriaComponent, CanvasRenderer]);
 
-/** A page that was just opened has no line yet: it begins at the right and fills this. */
+/** Minimum time span of the chart. On a newly opened page the line starts at the right edge. */
 const SPAN_MS_MIN = 60_000;
 
-/** Outlives the page that shows it: whoever comes back sees what was. */
+/** Module-level, so that the history survives navigation to other pages. */
 let samples: readonly FlowSample[] = [];
 
-/** @param zoom by which the page enlarges it: a canvas that is not drawn that much finer is blurred */
+/** @param zoom The page's scale factor. The canvas resolution must match it or the chart is blurred. */
 export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNode {
   const t = useTexts();
   const { picture, link } = useLive();
   const { settings, isDark } = useSite();
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const chart = useRef<ECharts | undefined>(undefined);
-  /** Language and colours in which it stands there. */
+  /** The language and theme in which the chart was last drawn. */
   const drawn = useRef<string | undefined>(undefined);
 
   useEffect(() => {
-    if (place.current === null) return undefined;
-    const made = init(place.current, undefined, { devicePixelRatio: window.devicePixelRatio * zoom });
+    if (container.current === null) return undefined;
+    const made = init(container.current, undefined, { devicePixelRatio: window.devicePixelRatio * zoom });
     chart.current = made;
     const resize = new ResizeObserver(() => {
       made.resize();
     });
-    resize.observe(place.current);
+    resize.observe(container.current);
     return () => {
       resize.disconnect();
       made.dispose();
@@ -45,14 +45,14 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
   }, [zoom]);
 
   useEffect(() => {
-    // What was heard last is no news while nothing is heard.
+    // Do not sample stale data while the link is down.
     if (picture === undefined || link !== 'open') return;
     const atMs = nodeNowMs();
     const isDue = atMs - (samples.at(-1)?.atMs ?? 0) >= SAMPLE_MS;
-    const look = `${t('figure.calls')} ${String(isDark)}`;
-    // A chart that was just made, or looks different from now on, is drawn at once, with what is known.
-    if (!isDue && drawn.current === look) return;
-    drawn.current = look;
+    const appearance = `${t('figure.calls')} ${String(isDark)}`;
+    // Draw at once, without waiting for a sample, if the chart is new or its language or theme has changed.
+    if (!isDue && drawn.current === appearance) return;
+    drawn.current = appearance;
     const waiting = picture.queues.reduce((sum, queue) => sum + queue.waiting, 0);
     const calls = picture.nodes.reduce((sum, node) => sum + node.calls, 0);
     if (isDue) samples = addSample(samples, { atMs, calls, waiting });
@@ -80,12 +80,12 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
         axisLabel: {
           color: ink,
           hideOverlap: true,
-          // A young chart has marks every few seconds: each minute is named once.
+          // A short time span has ticks every few seconds, so label only whole minutes.
           formatter: (value: number) =>
             value % 60_000 === 0 ? timeText(value, settings.zone).slice(0, 5) : '',
         },
         axisLine: { lineStyle: { color: grid } },
-        // It heads the tooltip: by itself the chart would write the time of the desk.
+        // The tooltip heading. By default the chart would use the browser's time zone.
         axisPointer: {
           label: {
             formatter: ({ value }: { readonly value: unknown }) => timeText(Number(value), settings.zone),
@@ -113,5 +113,5 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
     });
   }, [picture, link, isDark, settings.zone, t, zoom]);
 
-  return <div ref={place} className="chart" role="img" aria-label={t('flow.title')} />;
+  return <div ref={container} className="chart" role="img" aria-label={t('flow.title')} />;
 }

@@ -1,13 +1,13 @@
-/** The chart of calls, which may be missing: whatever becomes of it, the page around it goes on. */
+/** Loads the call chart on demand and isolates its failures from the rest of the page. */
 import { Suspense, type ReactNode } from 'react';
-import { fetched, PageGuard } from '../../../ui/page-guard.tsx';
+import { lazyPage, PageGuard } from '../../../ui/page-guard.tsx';
 
-const FlowChart = fetched(() => import('./flow-chart.tsx'));
+const FlowChart = lazyPage(() => import('./flow-chart.tsx'));
 
-/** The rest is worth more than the chart: whoever reads it is not disturbed often. */
+/** Reload rarely after a chart failure, because the rest of the page matters more and a reload interrupts the user. */
 const RELOAD_MS = 600_000;
 
-/** @param zoom by which all is enlarged that stands around it */
+/** @param zoom The scale factor of the surrounding page. */
 export function Flow({ zoom = 1 }: { readonly zoom?: number }): ReactNode {
   return (
     <PageGuard text="flow.failed" reloadMs={RELOAD_MS}>

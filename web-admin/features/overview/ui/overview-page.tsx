@@ -1,4 +1,4 @@
-/** The site as it is now. */
+/** The overview page, which shows the live state of the site. */
 import { ExpandOutlined } from '@ant-design/icons';
 import { Button, Card, Skeleton, Tooltip } from 'antd';
 import type { ReactNode } from 'react';
@@ -8,7 +8,7 @@ import { useLive } from '../../../ui/live.ts';
 import { goTo } from '../../../ui/route.ts';
 import { Flow } from './flow.tsx';
 import { Alarms, Capacity, EmergencyLight, Figures, QueueCard } from './overview-parts.tsx';
-import { SitePicture } from './site-topology.tsx';
+import { Topology } from './site-topology.tsx';
 
 export function OverviewPage(): ReactNode {
   const t = useTexts();
@@ -47,7 +47,7 @@ export function OverviewPage(): ReactNode {
         </div>
         <div className="overview-right">
           <Alarms picture={picture} />
-          <SitePicture picture={picture} />
+          <Topology picture={picture} />
           <Capacity picture={picture} />
         </div>
       </div>

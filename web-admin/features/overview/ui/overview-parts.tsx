@@ -1,13 +1,13 @@
-/** What the overview and the wall board are made of. */
+/** Components shared by the overview and the wall board. */
 import { Alert, Card, Progress, Statistic } from 'antd';
 import type { ReactNode } from 'react';
 import { decideLight } from '../../../site-state/model/decide-light.ts';
-import type { Alarm, LivePicture, PictureQueue } from '../../../site-state/site-snapshot.ts';
+import type { Alarm, SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snapshot.ts';
 import { durationText, useNow } from '../../../ui/clock.ts';
-import { hasWord, useSpoken, useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { hasCodeText, useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
 
-/** Beyond it the number of seconds is shown as what it is: too long. */
+/** Waiting times above which a queue is highlighted as a warning or as critical. */
 const WAIT_WARN_MS = 60_000;
 const WAIT_BAD_MS = 180_000;
 
@@ -20,20 +20,20 @@ const NODE_PARAMS = new Set(['node', 'home', 'holder', 'from', 'to']);
 
 interface AlarmText {
   readonly title: string;
-  /** What to do about it. */
+  /** The operator's next action. */
   readonly next: string;
-  /** Empty when nobody knows since when it is so. */
+  /** How long the alarm has been active; empty if unknown. */
   readonly since: string;
 }
 
 function useAlarmText(): (alarm: Alarm) => AlarmText {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const nowMs = useNow();
   const textOf = (name: string, value: string): string => {
     if (NODE_PARAMS.has(name)) return value.toUpperCase();
     if (name === 'department') return departmentName(directory, value, language);
-    return name === 'of' ? wordOf(t, 'certificateOf', value) : value;
+    return name === 'of' ? codeText(t, 'certificateOf', value) : value;
   };
   return ({ code, params, sinceWallMs }) => {
     const shown = Object.fromEntries(
@@ -41,13 +41,13 @@ function useAlarmText(): (alarm: Alarm) => AlarmText {
     );
     const since =
       sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
-    return hasWord('alarm', code)
+    return hasCodeText('alarm', code)
       ? { title: t(`alarm.${code}`, shown), next: t(`alarm.${code}.next`, shown), since }
       : { title: t('alarm.unknown', { code }), next: t('alarm.unknown.next'), since };
   };
 }
 
-/** Read out with the alarm, and not anew each second. */
+/** Screen readers announce this with the alarm, but not on every one-second update. */
 function Since({ text }: { readonly text: string }): ReactNode {
   return text === '' ? null : (
     <span className="alarm-since" aria-live="off">
@@ -56,7 +56,7 @@ function Since({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-export function Alarms({ picture }: { readonly picture: LivePicture }): ReactNode {
+export function Alarms({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const textOf = useAlarmText();
   return (
@@ -82,11 +82,11 @@ export function Alarms({ picture }: { readonly picture: LivePicture }): ReactNod
   );
 }
 
-/** More cannot be read from across the room; the number of the others is. */
+/** More alarms than this cannot be read from across the room, so the rest are only counted. */
 const WALL_ALARMS_MAX = 3;
 
-/** A line for each of the worst: what to do about them stands at a desk. */
-export function WallAlarms({ picture }: { readonly picture: LivePicture }): ReactNode {
+/** Shows one line for each of the most severe alarms. Next actions appear only on the overview page. */
+export function WallAlarms({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const textOf = useAlarmText();
   const { alarms } = picture;
@@ -111,10 +111,10 @@ export function QueueCard({
   queue,
   nowMs,
 }: {
-  readonly queue: PictureQueue;
+  readonly queue: SnapshotQueue;
   readonly nowMs: number;
 }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const waitedMs = queue.oldestWallMs === null ? 0 : nowMs - queue.oldestWallMs;
   const mood = queue.waiting === 0 ? 'calm' : waitMood(waitedMs, queue.emergencies > 0);
@@ -142,7 +142,7 @@ export function EmergencyLight({
   picture,
   nowMs,
 }: {
-  readonly picture: LivePicture;
+  readonly picture: SiteSnapshot;
   readonly nowMs: number;
 }): ReactNode {
   const t = useTexts();
@@ -169,7 +169,7 @@ export function EmergencyLight({
   );
 }
 
-export function Capacity({ picture }: { readonly picture: LivePicture }): ReactNode {
+export function Capacity({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const { aloneCalls, nowCalls, bound } = picture.capacity;
   const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
@@ -181,15 +181,15 @@ export function Capacity({ picture }: { readonly picture: LivePicture }): ReactN
         status={percent > 80 ? 'exception' : 'normal'}
         aria-label={t('capacity.title')}
       />
-      <p className="hint">{wordOf(t, 'capacity.bound', bound)}</p>
+      <p className="hint">{codeText(t, 'capacity.bound', bound)}</p>
     </Card>
   );
 }
 
-export function Figures({ picture }: { readonly picture: LivePicture }): ReactNode {
+export function Figures({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const waiting = picture.queues.reduce((sum, queue) => sum + queue.waiting, 0);
-  const isIn = picture.seats.filter(({ callTakerId }) => callTakerId !== null);
+  const isIn = picture.seats.filter(({ agentId }) => agentId !== null);
   const ready = isIn.filter(({ state, isReachable }) => state === 'ready' && isReachable).length;
   const figures = [
     [t('figure.calls'), picture.nodes.reduce((sum, { calls }) => sum + calls, 0)],

@@ -1,12 +1,12 @@
-/** The site drawn as it stands: two nodes in the house, DR across the WAN, who answers on which address. */
+/** Topology diagram: the two nodes of the primary site, the DR site across the WAN, and the owner of each address. */
 import { Card } from 'antd';
 import type { ReactNode } from 'react';
-import type { LivePicture, PictureNode } from '../../../site-state/site-snapshot.ts';
-import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
+import { useTexts, codeText } from '../../../ui/i18n.tsx';
 
 type Mood = 'good' | 'warn' | 'bad' | 'unknown';
 
-export function moodOf(node: PictureNode): Mood {
+export function moodOf(node: SnapshotNode): Mood {
   if (node.state === 'voter') return 'unknown';
   if (node.state === 'silent' || !node.isControlReachable) return 'bad';
   const hasDown = node.daemons.some(({ state }) => state === 'down');
@@ -17,8 +17,8 @@ function NodeBox({
   node,
   picture,
 }: {
-  readonly node: PictureNode;
-  readonly picture: LivePicture;
+  readonly node: SnapshotNode;
+  readonly picture: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   const mood = moodOf(node);
@@ -29,10 +29,10 @@ function NodeBox({
     <div className={`node-box node-${mood}`}>
       <div className="node-name">
         <span className={`dot dot-${mood}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}
-        <span className="node-place">{wordOf(t, 'place', node.place)}</span>
+        <span className="node-place">{codeText(t, 'place', node.place)}</span>
       </div>
       <div className="node-calls">
-        {isSilent ? wordOf(t, 'nodeState', node.state) : t('node.calls', { count: node.calls })}
+        {isSilent ? codeText(t, 'nodeState', node.state) : t('node.calls', { count: node.calls })}
       </div>
       <div className="node-daemons">
         {isSilent ? node.address : t('node.daemons', { up, all: node.daemons.length })}
@@ -49,12 +49,12 @@ function NodeBox({
   );
 }
 
-function isLinkUp(one: PictureNode | undefined, two: PictureNode | undefined): boolean {
+function isLinkUp(one: SnapshotNode | undefined, two: SnapshotNode | undefined): boolean {
   return one !== undefined && two !== undefined && one.state !== 'silent' && two.state !== 'silent';
 }
 
-/** Both write to each other's memory: each says of its replica whether it is in step. */
-function isReplicated(nodes: readonly PictureNode[]): boolean {
+/** The nodes replicate each other's live state. Each reports whether its replica is in sync. */
+function isReplicated(nodes: readonly SnapshotNode[]): boolean {
   return nodes.every(({ daemons }) =>
     daemons.some(({ name, state }) => name === 'redis-partner' && state === 'up'),
   );
@@ -69,7 +69,7 @@ function Link({ isUp, label }: { readonly isUp: boolean; readonly label: string 
   );
 }
 
-export function SitePicture({ picture }: { readonly picture: LivePicture }): ReactNode {
+export function Topology({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const site = picture.nodes.filter(({ place }) => place === 'site');
   const remote = picture.nodes.filter(({ place }) => place !== 'site');
@@ -100,7 +100,7 @@ export function SitePicture({ picture }: { readonly picture: LivePicture }): Rea
         </div>
         <div className="site-remote">
           {remote.map((node) => {
-            // The picture may be made at either end of the line.
+            // The snapshot may come from either end of the WAN link.
             const isUp = node.state !== 'silent' && site.some(({ state }) => state !== 'silent');
             return (
               <div key={node.nodeId} className="site-remote-one">

@@ -1,25 +1,24 @@
 /**
- * The site on the wall: all of it at once, whatever the screen. It is drawn on a stage of one size, which is made as large
- * as the screen allows, so that nobody has to scroll what hangs above his head. Escape leads back, unless whoever is logged
- * in is a wall board: it has no other page.
+ * The wall board. It is laid out on a fixed-size stage that is scaled to fit the screen, so it never needs scrolling.
+ * Escape returns to the overview, except for wall board accounts, which have no other page.
  */
 import { LogoutOutlined, ShrinkOutlined } from '@ant-design/icons';
 import { Button, Popconfirm } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import { isWallBoard } from '../../../auth/model/roles.ts';
 import { decideWallQueues } from '../../../site-state/model/decide-wall-queues.ts';
-import type { LivePicture, PictureQueue } from '../../../site-state/site-snapshot.ts';
+import type { SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snapshot.ts';
 import { timeText, useNow, useTimeOfDay } from '../../../ui/clock.ts';
-import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LinkStrip } from '../../../ui/link-strip.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { goTo } from '../../../ui/route.ts';
 import { useSite } from '../../../ui/site-context.ts';
-import { StillPicture } from '../../../ui/stale-overlay.tsx';
+import { StaleOverlay } from '../../../ui/stale-overlay.tsx';
 import { useLogOut } from '../../login/ui/use-log-out.ts';
 import { Flow } from './flow.tsx';
 import { Capacity, EmergencyLight, Figures, QueueCard, WallAlarms } from './overview-parts.tsx';
-import { SitePicture } from './site-topology.tsx';
+import { Topology } from './site-topology.tsx';
 
 const STAGE = { width: 1600, height: 900 };
 
@@ -65,7 +64,7 @@ function LeaveButton(): ReactNode {
   );
 }
 
-/** Whoever brushes the screen with a sleeve has not logged it out. */
+/** Asks for confirmation, so that an accidental touch does not log the wall board out. */
 function LogOutButton(): ReactNode {
   const t = useTexts();
   const logOut = useLogOut();
@@ -77,7 +76,7 @@ function LogOutButton(): ReactNode {
 }
 
 function Head(): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { account, settings, directory } = useSite();
   const nowMs = useTimeOfDay();
   const [date = '', time = ''] = timeText(nowMs, settings.zone, true).split(' ');
@@ -99,7 +98,7 @@ function WallQueues({
   queues,
   nowMs,
 }: {
-  readonly queues: readonly PictureQueue[];
+  readonly queues: readonly SnapshotQueue[];
   readonly nowMs: number;
 }): ReactNode {
   const t = useTexts();
@@ -118,7 +117,7 @@ function WallQueues({
   );
 }
 
-function Board({ picture, zoom }: { readonly picture: LivePicture; readonly zoom: number }): ReactNode {
+function Board({ picture, zoom }: { readonly picture: SiteSnapshot; readonly zoom: number }): ReactNode {
   const nowMs = useNow();
   return (
     <div className="wall-board">
@@ -135,20 +134,20 @@ function Board({ picture, zoom }: { readonly picture: LivePicture; readonly zoom
       </div>
       <div className="wall-right">
         <WallAlarms picture={picture} />
-        <SitePicture picture={picture} />
+        <Topology picture={picture} />
       </div>
     </div>
   );
 }
 
-/** The head is never dimmed: it says whether the rest is so now. */
+/** The header is never dimmed, because it says whether the rest is live. */
 export function WallPage(): ReactNode {
   const { picture } = useLive();
   const zoom = useScale();
   return (
     <div className="wall-stage" style={{ zoom }}>
       <Head />
-      <StillPicture>{picture === undefined ? null : <Board picture={picture} zoom={zoom} />}</StillPicture>
+      <StaleOverlay>{picture === undefined ? null : <Board picture={picture} zoom={zoom} />}</StaleOverlay>
     </div>
   );
 }

@@ -1,21 +1,21 @@
-/** What callers hear: to listen to, and to replace by the voice of the house. */
+/** Page for listening to prompts and replacing them with custom recordings. */
 import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
 import { App, Button, Popconfirm, Segmented, Table, Tag, Upload } from 'antd';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { PromptView } from '../api.ts';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
-import { ask, urlOf, type ApiError } from '../../../ui/api.ts';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
+import { callApi, urlOf, type ApiError } from '../../../ui/api.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
-import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { ErrorNotice, Shown } from '../../../ui/notice.tsx';
+import { ErrorNotice, QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError, useAsked } from '../../../ui/use-query.ts';
+import { toApiError, useQuery } from '../../../ui/use-query.ts';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
 
 const keyOf = ({ language, name }: PromptView): string => `${language}/${name}`;
 
-/** One is heard at a time. */
+/** Plays one prompt at a time. */
 function usePlayer(): readonly [playing: string, play: (prompt: PromptView) => void] {
   const [playing, setPlaying] = useState('');
   const sound = useRef<HTMLAudioElement | undefined>(undefined);
@@ -43,7 +43,7 @@ interface ChangeProps {
   readonly fail: (error: ApiError | undefined) => void;
 }
 
-/** A file that cannot be used changes nothing: what was heard before is heard on. */
+/** Buttons to replace or reset a prompt. An unusable file leaves the current prompt in place. */
 function Change({ prompt, again, fail }: ChangeProps): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
@@ -69,7 +69,7 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
       });
   };
   const replace = async (file: Blob): Promise<unknown> =>
-    ask('POST /api/prompts/:language/:name', { params, body: await toTelephoneSound(file) });
+    callApi('POST /api/prompts/:language/:name', { params, body: await toTelephoneSound(file) });
   return (
     <span className="row-acts">
       <Upload
@@ -88,7 +88,7 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
         <Popconfirm
           title={t('prompt.resetSure')}
           onConfirm={() => {
-            run(() => ask('DELETE /api/prompts/:language/:name', { params }), t('prompt.resetDone'));
+            run(() => callApi('DELETE /api/prompts/:language/:name', { params }), t('prompt.resetDone'));
           }}
         >
           <Button size="small" disabled={isBusy}>
@@ -100,7 +100,7 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
   );
 }
 
-function Heard({ prompt }: { readonly prompt: PromptView }): ReactNode {
+function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
   const { picture } = useLive();
@@ -127,18 +127,18 @@ function Heard({ prompt }: { readonly prompt: PromptView }): ReactNode {
 export default function PromptsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const read = useCallback(() => ask('GET /api/prompts'), []);
-  const [asked, again] = useAsked(read);
+  const read = useCallback(() => callApi('GET /api/prompts'), []);
+  const [asked, again] = useQuery(read);
   const [language, setLanguage] = useState('zh-CN');
   const [error, setError] = useState<ApiError>();
   const [playing, play] = usePlayer();
-  const mayChange = hasRole(account, ...RUNS_SITE);
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
   return (
     <>
       <h1>{t('nav.prompts')}</h1>
       <p className="hint">{t('prompt.help')}</p>
       {error === undefined ? null : <ErrorNotice error={error} />}
-      <Shown
+      <QueryResult
         asked={asked}
         again={again}
         isEmpty={(prompts) => prompts.length === 0}
@@ -153,7 +153,7 @@ export default function PromptsPage(): ReactNode {
               onChange={setLanguage}
               options={[...new Set(prompts.map((one) => one.language))]
                 .sort((a, b) => b.localeCompare(a))
-                .map((value) => ({ value, label: wordOf(t, 'promptLanguage', value) }))}
+                .map((value) => ({ value, label: codeText(t, 'promptLanguage', value) }))}
             />
             <Table<PromptView>
               size="small"
@@ -186,7 +186,11 @@ export default function PromptsPage(): ReactNode {
                   ),
                 },
                 { title: t('prompt.length'), dataIndex: 'ms', render: (ms: number) => durationText(ms) },
-                { title: t('prompt.heard'), key: 'heard', render: (_, prompt) => <Heard prompt={prompt} /> },
+                {
+                  title: t('prompt.heard'),
+                  key: 'heard',
+                  render: (_, prompt) => <PromptSource prompt={prompt} />,
+                },
                 ...(mayChange
                   ? [
                       {
@@ -202,7 +206,7 @@ export default function PromptsPage(): ReactNode {
             />
           </>
         )}
-      </Shown>
+      </QueryResult>
     </>
   );
 }

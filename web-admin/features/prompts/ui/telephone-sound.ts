@@ -1,11 +1,11 @@
 /**
- * Any sound that this browser can read, as the telephone has it: 8 kHz, one channel, 16 bit, and as loud as the built-in
- * prompts. Made here, so that no node has to open a file of a stranger.
+ * Converts any audio that the browser can decode to telephone format: 8 kHz, mono, 16 bit, at the level of the built-in
+ * prompts. Converting in the browser means that no node has to decode untrusted audio formats.
  */
 
 const RATE = 8000;
 const SECONDS_MAX = 120;
-/** Half of the loudest, -6 dB, as ops/prompts makes the others. */
+/** Target peak level: half of full scale (-6 dB), as ops/prompts uses for the built-in prompts. */
 const PEAK = 0.5;
 const SILENT_PEAK = 0.01;
 const HEAD_BYTES = 44;
@@ -55,11 +55,14 @@ function toWav(samples: Float32Array, gain: number): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-/** @throws SoundError */
+/**
+ * Converts an audio file to a WAV file in telephone format.
+ * @throws SoundError if it is unreadable, too long or silent.
+ */
 export async function toTelephoneSound(file: Blob): Promise<Uint8Array> {
   let sound: AudioBuffer;
   try {
-    // It reads at the rate of its own.
+    // Decoding resamples to the context's sample rate.
     sound = await new OfflineAudioContext(1, 1, RATE).decodeAudioData(await file.arrayBuffer());
   } catch {
     throw new SoundError('unreadable');

@@ -1,7 +1,7 @@
-/** What somebody should know before calls go by other rules: whether anybody has tried them on past calls. Pure. */
-import type { Speech } from '../../calls/model/describe-call.js';
+/** Summarises the dry run of a routing version, shown before the version is activated. Pure. */
+import type { Translator } from '../../calls/model/describe-call.js';
 
-export interface Trial {
+export interface DryRunSummary {
   readonly version: number;
   readonly state: string;
   readonly calls: number;
@@ -9,10 +9,17 @@ export interface Trial {
   readonly triggers: { readonly emergenciesLost: number } | undefined;
 }
 
-/** @param trial the last one, which may be of another version */
-export function tellTrial(trial: Trial | undefined, version: number, { t }: Pick<Speech, 't'>): string {
-  if (trial?.version !== version) return t('routing.untried');
-  if (trial.state !== 'done') return t(trial.state === 'running' ? 'routing.trying' : 'routing.untried');
-  const lost = trial.emergenciesLost + (trial.triggers?.emergenciesLost ?? 0);
-  return t(lost === 0 ? 'routing.tried' : 'routing.triedAndLost', { calls: trial.calls, lost });
+/**
+ * Returns the summary for `version`.
+ * @param dryRun The latest dry run, which may be of another version.
+ */
+export function describeDryRun(
+  dryRun: DryRunSummary | undefined,
+  version: number,
+  { t }: Pick<Translator, 't'>,
+): string {
+  if (dryRun?.version !== version) return t('routing.untried');
+  if (dryRun.state !== 'done') return t(dryRun.state === 'running' ? 'routing.trying' : 'routing.untried');
+  const lost = dryRun.emergenciesLost + (dryRun.triggers?.emergenciesLost ?? 0);
+  return t(lost === 0 ? 'routing.tried' : 'routing.triedAndLost', { calls: dryRun.calls, lost });
 }

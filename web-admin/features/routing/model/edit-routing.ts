@@ -1,4 +1,4 @@
-/** What somebody changes in a routing document at the panel, row by row, before he proposes it. Pure. */
+/** Row-by-row edits of a routing draft in the panel. Pure. */
 import type { Routing } from '../../../../firmware-config/schema/routing.js';
 import { partsOf } from '../../../http/model/field-path.js';
 
@@ -7,7 +7,7 @@ export type Section = (typeof SECTIONS)[number];
 export type Row<S extends Section = Section> = Routing[S][number];
 export type Times = readonly { readonly from: string; readonly to: string }[];
 
-/** What is wrong with a field, as the server says it: `numbers[3].departmentId`. */
+/** A validation problem from the server, with a path such as `numbers[3].departmentId`. */
 export interface FieldProblem {
   readonly path: string;
   readonly fix: string;
@@ -15,7 +15,7 @@ export interface FieldProblem {
 
 export interface RowProblem {
   readonly at: number;
-  /** Of the field in its row: `['action', 'departmentId']`. */
+  /** Path of the field within its row, such as `['action', 'departmentId']`. */
   readonly name: readonly (string | number)[];
   readonly fix: string;
 }
@@ -32,7 +32,7 @@ const ID_PREFIXES: Readonly<Record<Section, string>> = {
 type Fields = Readonly<Record<string, unknown>>;
 
 const TARGET = { priority: 0, skills: [] };
-/** What the schema fills in, and what a table cannot do without. */
+/** The schema's defaults, plus the fields that the tables need. */
 const DEFAULTS: Readonly<Record<Section, Fields>> = {
   departments: { names: { zh: '', en: '' } },
   numbers: { ...TARGET, number: '', isEmergency: false },
@@ -46,14 +46,14 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A field that was cleared is one that is not given. */
+/** Drops cleared fields, so that they count as absent. */
 function given(fields: Fields): Fields {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== null && value !== undefined),
   );
 }
 
-/** Of a rule as a form or a person gives it. What it does keeps only the fields that belong to it. */
+/** Fills in the defaults of a rule from a form or from pasted JSON. Its action keeps only the fields of its kind. */
 export function completeRow(section: Section, row: Fields): Fields {
   const whole: Fields = { id: '', ...DEFAULTS[section], ...given(row) };
   const { action, hours } = whole;
@@ -63,7 +63,10 @@ export function completeRow(section: Section, row: Fields): Fields {
   return { ...whole, action: isTarget ? { ...TARGET, ...given(action) } : { kind: action['kind'] } };
 }
 
-/** @returns undefined for what is no routing document; whether one is right is the server's to say */
+/**
+ * Parses a routing configuration and fills in defaults. Full validation is left to the server.
+ * @returns Undefined if the value does not have the shape of one.
+ */
 export function readRouting(document: unknown): Routing | undefined {
   if (!isFields(document)) return undefined;
   const lists = SECTIONS.map((section) => [section, document[section] ?? []] as const);
@@ -75,7 +78,7 @@ export function readRouting(document: unknown): Routing | undefined {
   return { ...document, ...Object.fromEntries(completed) } as Routing;
 }
 
-/** Of a rule that nobody has named yet. */
+/** Returns an unused ID for a new rule. */
 export function nextId(routing: Routing, section: Section): string {
   const taken = new Set(routing[section].map(({ id }) => id));
   const idOf = (number: number): string => `${ID_PREFIXES[section]}-${String(number)}`;
@@ -84,7 +87,10 @@ export function nextId(routing: Routing, section: Section): string {
   return idOf(number);
 }
 
-/** @param at its place; undefined: behind the others */
+/**
+ * Replaces or appends a row.
+ * @param at The index to replace; undefined appends.
+ */
 export function putRow(routing: Routing, section: Section, at: number | undefined, row: object): Routing {
   const rows: readonly object[] = routing[section];
   const next = at === undefined ? [...rows, row] : rows.with(at, row);
@@ -102,7 +108,10 @@ export function findRowProblems(problems: readonly FieldProblem[], section: Sect
   });
 }
 
-/** Once a rule was changed, or removed so that those behind it have moved up: what is wrong with the others still is. */
+/**
+ * Updates the problem list after a row was changed or removed: drops that row's problems and renumbers those of the
+ * rows that moved up.
+ */
 export function problemsAfter(
   problems: readonly FieldProblem[],
   section: Section,
@@ -118,7 +127,10 @@ export function problemsAfter(
   });
 }
 
-/** The SIP engines know the emergency numbers from the files of their nodes, for when no call control answers. */
+/**
+ * Returns true if the emergency numbers differ. This matters because each SIP engine reads them from its node's files,
+ * as a fallback for when call control does not respond.
+ */
 export function changesEmergencyNumbers(before: Routing, after: Routing): boolean {
   const [one, other] = [before, after].map(({ numbers }) =>
     numbers
@@ -131,7 +143,10 @@ export function changesEmergencyNumbers(before: Routing, after: Routing): boolea
 
 const TIMES = /^(([01]\d|2[0-3]):[0-5]\d)-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
 
-/** `08:00-12:00, 14:00-17:30`; nothing: closed. @returns undefined for what is none, or ends before it begins */
+/**
+ * Parses opening hours such as `08:00-12:00, 14:00-17:30`. Empty text means closed.
+ * @returns Undefined if a range is malformed or does not end after it starts.
+ */
 export function readTimes(text: string): Times | undefined {
   const parts = text
     .split(/[,，、]/)

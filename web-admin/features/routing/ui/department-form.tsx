@@ -1,10 +1,10 @@
-/** A department and its hours, as a form shows them. */
+/** Form fields for a department and its opening hours. */
 import { Form, Input, Select, Switch } from 'antd';
 import type { ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { readTimes, timesText, type Row, type Times } from '../model/edit-routing.ts';
 import { FormRows } from '../../../ui/form-rows.tsx';
-import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/texts-zh.ts';
 
 const DAYS = [1, 2, 3, 4, 5, 6, 7];
@@ -13,18 +13,21 @@ const DATE = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Hours of a day are one text, `08:00-12:00, 14:00-17:00`: typed faster than picked. */
-interface Shown {
+/**
+ * The form's representation of opening hours. A day's hours are one text, such as `08:00-12:00, 14:00-17:00`, which is
+ * faster to type than to pick.
+ */
+interface HoursValues {
   readonly isAlways: boolean;
   readonly weekly?: readonly { readonly days: readonly number[]; readonly times: string }[];
   readonly exceptions?: readonly { readonly date: string; readonly times?: string }[];
 }
 
-export function showDepartment(department: object): Values {
+export function toFormValues(department: object): Values {
   const { hours, ...rest } = department as Partial<Row<'departments'>>;
-  const shown: Shown =
+  const shown: HoursValues =
     hours === undefined
-      ? // Who only wants to add a special day closes it on no other.
+      ? // Default to all day, every day, so that adding one exception does not close the department on other days.
         { isAlways: true, weekly: [{ days: DAYS, times: '00:00-24:00' }], exceptions: [] }
       : {
           isAlways: false,
@@ -34,15 +37,15 @@ export function showDepartment(department: object): Values {
   return { ...rest, ...shown };
 }
 
-/** Where the form shows a field of the document: `hours.weekly[0].to` is in the text of the times. */
-export function placeOf(name: readonly (string | number)[]): readonly (string | number)[] {
+/** Maps a configuration field path to its form field. For example, `hours.weekly[0].to` belongs to the `times` text. */
+export function formFieldOf(name: readonly (string | number)[]): readonly (string | number)[] {
   const [field, list, at, part] = name;
   if (field !== 'hours' || list === undefined || at === undefined) return name;
   return [list, at, part === 'days' || part === 'date' ? part : 'times'];
 }
 
 export function readDepartment(values: Values): Values {
-  const { isAlways, weekly = [], exceptions = [], ...rest } = values as unknown as Shown & Values;
+  const { isAlways, weekly = [], exceptions = [], ...rest } = values as unknown as HoursValues & Values;
   const timesOf = (text = ''): Times => readTimes(text) ?? [];
   if (isAlways) return rest;
   const hours = {
@@ -113,7 +116,7 @@ function Hours(): ReactNode {
 }
 
 export function DepartmentFields({ routing }: { readonly routing: Routing }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const needed = [{ required: true, message: t('login.needed') }];
   return (
     <>

@@ -1,35 +1,41 @@
-/** What a version would have changed: begun here, done by the node, and still there when the page is opened anew. */
+/**
+ * Dry runs, which show what a routing version would have changed. They run on the node, so the result survives a page
+ * reload.
+ */
 import { Card, Progress } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
-import { ask } from '../../../ui/api.ts';
-import { useSpoken, wordOf } from '../../../ui/i18n.tsx';
+import { callApi } from '../../../ui/api.ts';
+import { useI18n, codeText } from '../../../ui/i18n.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
 import { readDryRun, type DryRun } from './read-routing.ts';
 
-const LOOK_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
-/** @returns the last one of the node that serves this page, and how to show one that was just begun */
+/**
+ * Tracks the latest dry run.
+ * @returns That dry run, and a function that shows a newly started one.
+ */
 export function useDryRun(): readonly [DryRun | undefined, (answer: unknown) => void] {
   const [run, setRun] = useState<DryRun>();
   const show = useCallback((answer: unknown) => {
     const next = readDryRun(answer);
-    // Another node serves the page now, or call control was restarted.
+    // A running dry run has disappeared: another node is serving the page, or call control has restarted.
     setRun((before) => next ?? (before?.state === 'running' ? { ...before, state: 'lost' } : before));
   }, []);
   const isRunning = run?.state === 'running';
   useEffect(() => {
-    // Who does not answer now is asked again; the page says so by itself.
-    const look = (): void => {
-      ask('GET /api/routing/dry-run').then(
+    // Ignore failures: the next poll retries, and the page reports a lost connection itself.
+    const poll = (): void => {
+      callApi('GET /api/routing/dry-run').then(
         ({ dryRun }) => {
           show(dryRun);
         },
         () => undefined,
       );
     };
-    look();
+    poll();
     if (!isRunning) return undefined;
-    const timer = window.setInterval(look, LOOK_MS);
+    const timer = window.setInterval(poll, POLL_INTERVAL_MS);
     return () => {
       window.clearInterval(timer);
     };
@@ -38,14 +44,14 @@ export function useDryRun(): readonly [DryRun | undefined, (answer: unknown) => 
 }
 
 function TriggersReport({ report }: { readonly report: NonNullable<DryRun['triggers']> }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const { triggers, same, moves, emergenciesLost } = report;
-  /** As call control writes it: `emergency`, `callback`, `none`, `to reception`. */
+  /** Translates an outcome from call control: `emergency`, `callback`, `none` or `to reception`. */
   const outcomeText = (outcome: string): string =>
     outcome.startsWith('to ')
       ? departmentName(directory, outcome.slice(3), language)
-      : wordOf(t, 'rule', outcome);
+      : codeText(t, 'rule', outcome);
   return (
     <>
       <p>{t('routing.sameTriggers', { same, triggers })}</p>
@@ -54,7 +60,7 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
           <li key={`${input} ${word} ${from} ${to}`}>
             {t('routing.triggerMove', {
               calls,
-              cause: `${wordOf(t, 'triggerKind', input)} ${word}`,
+              cause: `${codeText(t, 'triggerKind', input)} ${word}`,
               from: outcomeText(from),
               to: from === to ? t('routing.otherRank') : outcomeText(to),
             })}
@@ -70,10 +76,10 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
 }
 
 export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const { state, version, by, share, problem, calls, same, moves, emergenciesLost, triggers } = run;
-  /** As call control writes it: `reception`, `!emergency`, `closed reception`, `unknown`. */
+  /** Translates an outcome from call control: `reception`, `!emergency`, `closed reception` or `unknown`. */
   const outcomeText = (outcome: string): string => {
     if (outcome === 'unknown') return t('routing.toNobody');
     const name = departmentName(directory, outcome.replace(/^(!|closed )/, ''), language);

@@ -1,4 +1,4 @@
-/** What call control says of its rules, as far as the page shows it. Pure. */
+/** Parses call control's routing responses into what the page shows. Pure. */
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { readRouting } from '../model/edit-routing.ts';
 
@@ -16,16 +16,16 @@ interface TriggerMove extends Move {
 export interface DryRun {
   readonly version: number;
   readonly by: string;
-  /** lost: whoever was looking is gone, and what he had found with him. */
+  /** `lost`: the process that was running it is gone, along with its results. */
   readonly state: 'running' | 'done' | 'failed' | 'lost';
-  /** 0 to 1 */
+  /** Progress, from 0 to 1. */
   readonly share: number;
   readonly problem: string;
   readonly calls: number;
   readonly same: number;
   readonly moves: readonly Move[];
   readonly emergenciesLost: number;
-  /** Keys and words; undefined: the node has another release, which does not try them. */
+  /** Results for DTMF and keyword triggers; undefined if the node's release does not evaluate them. */
   readonly triggers:
     | {
         readonly triggers: number;
@@ -86,14 +86,17 @@ export function readDryRun(answer: unknown): DryRun | undefined {
   };
 }
 
-/** By which the node routes that answered, and which version that is. */
+/** Returns the routing that the responding node uses, and its version. */
 export function readActive(answer: unknown): { readonly version: number; readonly routing: Routing } {
   const { document, version } = fieldsOf(fieldsOf(answer)['status']);
-  // Call control has checked it; one of another release may not have every list.
+  // Call control has validated it, but another release may omit some lists.
   return { version: numberOf(version), routing: readRouting(document) ?? NO_ROUTING };
 }
 
-/** @returns the version by which the node routes, and why not by the active one; undefined: it does */
+/**
+ * Returns the version that the node still uses and why it rejected the active one, or undefined if it uses the active
+ * one.
+ */
 export function readRefusal(
   answer: unknown,
 ): { readonly version: number; readonly problem: string } | undefined {

@@ -1,21 +1,21 @@
-/** Where a call goes: departments, and the versions of the rules with what each would change. */
+/** The routing page: the rules, their versions and dry runs. */
 import { Alert, Button, Card } from 'antd';
 import { useCallback, type ReactNode } from 'react';
-import { tellTrial } from '../model/describe-dry-run.ts';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
-import { ask } from '../../../ui/api.ts';
-import { useSpoken } from '../../../ui/i18n.tsx';
-import { Shown } from '../../../ui/notice.tsx';
+import { describeDryRun } from '../model/describe-dry-run.ts';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
+import { callApi } from '../../../ui/api.ts';
+import { useI18n } from '../../../ui/i18n.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { useAsked } from '../../../ui/use-query.ts';
-import { RollBackButton, useActs, VersionsTable } from '../../config-versions/ui/versions.tsx';
+import { useQuery } from '../../../ui/use-query.ts';
+import { RollBackButton, useActions, VersionsTable } from '../../config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
 import { readActive, readRefusal } from './read-routing.ts';
 import { Rules } from './rules.tsx';
 
-/** The node that serves this page may still route by the version before. */
+/** Warns if the serving node rejected the active version and still uses the previous one. */
 function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
-  const { t } = useSpoken();
+  const { t } = useI18n();
   const refusal = readRefusal(answer);
   return refusal === undefined ? null : (
     <Alert showIcon type="error" title={t('routing.refused', refusal)} className="gap-below" />
@@ -23,16 +23,16 @@ function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
 }
 
 export default function RoutingPage(): ReactNode {
-  const { t } = useSpoken();
+  const { t } = useI18n();
   const { account } = useSite();
-  const read = useCallback(() => ask('GET /api/routing'), []);
-  const [asked, again] = useAsked(read);
-  const { act, isBusy, notice } = useActs(again);
+  const read = useCallback(() => callApi('GET /api/routing'), []);
+  const [asked, again] = useQuery(read);
+  const { act, isBusy, notice } = useActions(again);
   const [run, showRun] = useDryRun();
-  const mayChange = hasRole(account, ...RUNS_SITE);
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
   const dryRun = (version: number): void => {
     act(async () => {
-      showRun(await ask('POST /api/routing/versions/:version/dry-run', { params: { version } }));
+      showRun(await callApi('POST /api/routing/versions/:version/dry-run', { params: { version } }));
     }, t('routing.dryRunBegun'));
   };
   return (
@@ -45,7 +45,7 @@ export default function RoutingPage(): ReactNode {
             isBusy={isBusy}
             rollBack={(insteadOf) => {
               act(
-                () => ask('POST /api/routing/roll-back', { query: { insteadOf } }),
+                () => callApi('POST /api/routing/roll-back', { query: { insteadOf } }),
                 t('routing.rolledBack'),
               );
             }}
@@ -53,7 +53,7 @@ export default function RoutingPage(): ReactNode {
         ) : null}
       </div>
       {notice}
-      <Shown asked={asked} again={again}>
+      <QueryResult asked={asked} again={again}>
         {(answer) =>
           !answer.isEditable ? (
             <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
@@ -68,14 +68,14 @@ export default function RoutingPage(): ReactNode {
                   activate={(version, insteadOf) => {
                     act(
                       () =>
-                        ask('POST /api/routing/versions/:version/activate', {
+                        callApi('POST /api/routing/versions/:version/activate', {
                           params: { version },
                           query: { insteadOf },
                         }),
                       t('routing.activated'),
                     );
                   }}
-                  hint={(version) => tellTrial(run, version, { t })}
+                  hint={(version) => describeDryRun(run, version, { t })}
                   more={(version) => (
                     <Button
                       size="small"
@@ -91,7 +91,7 @@ export default function RoutingPage(): ReactNode {
             </>
           )
         }
-      </Shown>
+      </QueryResult>
       {run === undefined ? null : <DryRunCard run={run} />}
     </>
   );

@@ -1,15 +1,15 @@
-/** One rule in a window. What is saved here is in the draft; the server checks it when the draft is proposed. */
+/** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
 import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
-import { fixText, useSpoken, useTexts } from '../../../ui/i18n.tsx';
+import { fixText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import type { TextKey } from '../../../ui/texts-zh.ts';
-import { DepartmentFields, placeOf, readDepartment, showDepartment } from './department-form.tsx';
+import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
 
-/** As the schema wants it (firmware-config/schema/routing.ts), so that most mistakes are said while one types. */
+/** Mirrors the schema (firmware-config/schema/routing.ts), so that most mistakes are shown while typing. */
 const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;
 const ID = /^[a-z][a-z0-9-]{0,31}$/;
 
@@ -20,11 +20,11 @@ function DepartmentSelect(props: {
   readonly label: TextKey;
   readonly routing: Routing;
   readonly isNeeded?: boolean;
-  /** What it means to choose none. */
+  /** Placeholder that explains what an empty selection means. */
   readonly none?: TextKey;
 }): ReactNode {
   const { name, label, routing, isNeeded = false, none = 'rule.everywhere' } = props;
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   return (
     <Form.Item
       name={typeof name === 'string' ? name : [...name]}
@@ -73,7 +73,7 @@ function PriorityField(props: { readonly name?: readonly string[]; readonly help
 function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] }): ReactNode {
   const t = useTexts();
   const { directory } = useSite();
-  const skills = new Set([...directory.seats, ...directory.callTakers].flatMap((one) => one.skills));
+  const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
     <Form.Item name={[...name]} label={t('people.skills')} extra={t('people.skillsHelp')}>
       <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
@@ -223,7 +223,7 @@ function numbersOf(routing: Routing, section: Section): readonly string[] {
 export function RuleForm(props: {
   readonly section: Section;
   readonly routing: Routing;
-  /** Undefined: a new one. */
+  /** Index of the rule; undefined for a new one. */
   readonly at: number | undefined;
   readonly problems: readonly RowProblem[];
   readonly put: (row: object) => void;
@@ -231,7 +231,7 @@ export function RuleForm(props: {
   readonly close: () => void;
 }): ReactNode {
   const { section, routing, at, problems, put, remove, close } = props;
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const [form] = Form.useForm<Values>();
   const row: Row | undefined = at === undefined ? undefined : routing[section][at];
   const others = (values: readonly string[]): ReadonlySet<string> =>
@@ -240,15 +240,15 @@ export function RuleForm(props: {
   const initial = row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
   useEffect(() => {
     form.setFields(
-      problems.map(({ name, fix }) => ({ name: [...placeOf(name)], errors: [fixText(language, fix)] })),
+      problems.map(({ name, fix }) => ({ name: [...formFieldOf(name)], errors: [fixText(language, fix)] })),
     );
-    // Once, when the window opens: what is typed then may be right.
+    // Show the problems only when the dialog opens, because later input may have fixed them.
   }, []);
   return (
     <FormFrame<Values>
       title={t(row === undefined ? 'rule.new' : 'rule.change')}
       form={form}
-      initial={section === 'departments' ? showDepartment(initial) : initial}
+      initial={section === 'departments' ? toFormValues(initial) : initial}
       send={(values) => {
         put(completeRow(section, section === 'departments' ? readDepartment(values) : values));
         return Promise.resolve();
@@ -276,7 +276,7 @@ export function RuleForm(props: {
           },
         ]}
       >
-        {/* Other rules name a department by it. */}
+        {/* A department's ID cannot change, because other rules refer to it. */}
         <Input disabled={section === 'departments' && row !== undefined} maxLength={32} autoComplete="off" />
       </Form.Item>
     </FormFrame>

@@ -1,4 +1,4 @@
-/** The rules as tables, one for each kind. */
+/** Tables of routing rules, one per section. */
 import { EditOutlined } from '@ant-design/icons';
 import { Button, Table, Tag } from 'antd';
 import type { ReactNode } from 'react';
@@ -10,16 +10,16 @@ import {
   type Row,
   type Section,
 } from '../model/edit-routing.ts';
-import { useSpoken, type Language, type Texts } from '../../../ui/i18n.tsx';
+import { useI18n, type Language, type Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/texts-zh.ts';
 
-interface Say {
+interface CellContext {
   readonly t: Texts;
   readonly language: Language;
   readonly department: (id: string | undefined) => string;
 }
 
-type Cells = { readonly [S in Section]: (row: Row<S>, say: Say) => readonly ReactNode[] };
+type Cells = { readonly [S in Section]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
 type Action = Row<'keys'>['action'];
 
 function Named({ name, id }: { readonly name: ReactNode; readonly id: string }): ReactNode {
@@ -40,7 +40,7 @@ function hoursText({ hours }: Row<'departments'>, t: Texts): string {
   return [...weekly, ...(length === 0 ? [] : [t('rule.exceptionDays', { count: length })])].join(' · ');
 }
 
-function actionText(action: Action, { t, department }: Say): ReactNode {
+function actionText(action: Action, { t, department }: CellContext): ReactNode {
   if (action.kind === 'department') return `→ ${department(action.departmentId)}`;
   return action.kind === 'emergency' ? <Tag color="red">{t('rule.emergency')}</Tag> : t('rule.callback');
 }
@@ -66,14 +66,14 @@ const CELLS: Cells = {
     `+${String(row.priority)}`,
     department(row.departmentId),
   ],
-  keys: (row, say) => [
+  keys: (row, context) => [
     <Named key="key" name={<b>{row.key}</b>} id={row.id} />,
-    row.departmentId === undefined ? say.t('rule.everywhere') : say.department(row.departmentId),
-    actionText(row.action, say),
+    row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
+    actionText(row.action, context),
   ],
-  words: (row, say) => [
-    <Named key="words" name={row.words.join(say.t('rule.wordJoin'))} id={row.id} />,
-    actionText(row.action, say),
+  words: (row, context) => [
+    <Named key="words" name={row.words.join(context.t('rule.wordJoin'))} id={row.id} />,
+    actionText(row.action, context),
   ],
   outbound: (row, { t }) => [
     <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
@@ -100,14 +100,14 @@ export function RuleTable(props: {
   readonly section: Section;
   readonly routing: Routing;
   readonly problems: readonly FieldProblem[];
-  /** Undefined for who may not. */
+  /** Undefined if the user may not edit. */
   readonly edit: ((at: number) => void) | undefined;
 }): ReactNode {
   const { section, routing, problems, edit } = props;
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const department = (id: string | undefined): string =>
     routing.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
-  const cellsOf = CELLS[section] as (row: Row, say: Say) => readonly ReactNode[];
+  const cellsOf = CELLS[section] as (row: Row, context: CellContext) => readonly ReactNode[];
   const rows: readonly Row[] = routing[section];
   const wrong = new Set(findRowProblems(problems, section).map(({ at }) => at));
   return (

@@ -1,6 +1,6 @@
 /**
- * The rules by which calls go now, and a draft of others: changed row by row, checked and kept as a new version by the
- * server, which nobody's call follows before somebody activates it.
+ * Shows the active routing rules and edits a draft of them row by row. The server validates the draft and saves it as a
+ * new version, which affects no calls until it is activated.
  */
 import { PlusOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Input, Tabs } from 'antd';
@@ -16,8 +16,8 @@ import {
   SECTIONS,
   type Section,
 } from '../model/edit-routing.ts';
-import { ask } from '../../../ui/api.ts';
-import { useSending, type Sending } from '../../../ui/form-frame.tsx';
+import { callApi } from '../../../ui/api.ts';
+import { useSubmission, type Submission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { toApiError } from '../../../ui/use-query.ts';
 import { RuleForm } from './rule-forms.tsx';
@@ -33,14 +33,17 @@ function write(routing: Routing): string {
   return JSON.stringify(routing, undefined, 2);
 }
 
-/** All of it, also what no table shows: the number plan, and where numbers go that no rule names. */
-function WholeDocument(props: {
+/**
+ * JSON editor for the whole configuration, including what no table shows: the number plan and the destination of
+ * unmatched numbers.
+ */
+function JsonEditor(props: {
   readonly routing: Routing;
   readonly change: (routing: Routing) => void;
 }): ReactNode {
   const { routing, change } = props;
   const t = useTexts();
-  /** As somebody types it, as long as nothing else has changed the rules: they are read again all the time. */
+  /** The text as typed. It survives background refreshes unless the rules have actually changed. */
   const [typed, setTyped] = useState<{ readonly text: string; readonly rules: string }>();
   const rules = write(routing);
   const text = typed?.rules === rules ? typed.text : rules;
@@ -75,20 +78,20 @@ function WholeDocument(props: {
 function DraftBar(props: {
   readonly draft: Draft;
   readonly active: Active;
-  readonly sending: Sending;
+  readonly sending: Submission;
   readonly propose: () => void;
   readonly drop: () => void;
 }): ReactNode {
   const { draft, active, sending, propose, drop } = props;
   const t = useTexts();
   const isKept = draft.keptAs !== undefined;
-  const isOutrun = !isKept && draft.basedOn !== active.version;
-  const text = isKept ? 'routing.draftKept' : isOutrun ? 'routing.draftOutrun' : 'routing.draft';
+  const isOutdated = !isKept && draft.basedOn !== active.version;
+  const text = isKept ? 'routing.draftKept' : isOutdated ? 'routing.draftOutrun' : 'routing.draft';
   return (
     <>
       <Alert
         showIcon
-        type={isKept ? 'success' : isOutrun ? 'warning' : 'info'}
+        type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
         title={t(text, { version: draft.keptAs ?? draft.basedOn })}
         description={
           changesEmergencyNumbers(active.routing, draft.routing) ? t('routing.emergencyNumbers') : undefined
@@ -109,15 +112,15 @@ function DraftBar(props: {
   );
 }
 
-/** The draft with what one does to it. */
+/** Returns the draft and the operations on it. */
 function useRules(active: Active, again: () => void) {
   const [draft, setDraft] = useDraft();
-  const sending = useSending();
+  const sending = useSubmission();
   const drop = useCallback(() => {
     setDraft(() => undefined);
   }, [setDraft]);
   useEffect(() => {
-    // Somebody has activated it: now it is the rules.
+    // The draft's version has been activated, so the draft is no longer needed.
     if (draft?.keptAs === active.version) drop();
   }, [active.version, draft?.keptAs, drop]);
   const change = (routing: Routing, decide = (problems: Draft['problems']) => problems): void => {
@@ -130,14 +133,14 @@ function useRules(active: Active, again: () => void) {
   };
   const propose = (): void => {
     if (draft === undefined) return;
-    /** What was changed while the server was looking is not what it has looked at. */
+    /** Applies the server's result only if the draft has not been edited since it was sent. */
     const note = (found: Partial<Draft>): void => {
       setDraft((now) => (now?.routing === draft.routing ? { ...now, ...found } : now));
     };
     sending.send(
       async () => {
         try {
-          const kept = await ask('POST /api/routing/versions', { body: { document: draft.routing } });
+          const kept = await callApi('POST /api/routing/versions', { body: { document: draft.routing } });
           note({ problems: [], keptAs: kept.version });
         } catch (error) {
           note({ problems: toApiError(error).body.fields ?? [] });
@@ -161,7 +164,7 @@ function SectionTable(props: {
   readonly section: Section;
   readonly routing: Routing;
   readonly problems: Draft['problems'];
-  /** Undefined for who may not. */
+  /** Undefined if the user may not edit. */
   readonly edit: ((edited: Edited) => void) | undefined;
 }): ReactNode {
   const { section, routing, problems, edit } = props;
@@ -216,7 +219,7 @@ export function Rules(props: {
   const whole = {
     key: 'document',
     label: 'JSON',
-    children: <WholeDocument routing={routing} change={change} />,
+    children: <JsonEditor routing={routing} change={change} />,
   };
   const close = (): void => {
     setEdited(undefined);

@@ -1,17 +1,17 @@
-/** Rules that somebody is changing. */
+/** State of the routing draft. */
 import { useCallback, useState } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import type { FieldProblem } from '../model/edit-routing.ts';
-import { findBegun, keepBegun } from '../../../ui/unsaved-input.ts';
+import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { useSite } from '../../../ui/site-context.ts';
 
 export interface Draft {
-  /** The version from which it was begun. */
+  /** The version on which the draft is based. */
   readonly basedOn: number;
   readonly routing: Routing;
-  /** As the server found them when it was proposed last. */
+  /** The problems that the server found when the draft was last proposed. */
   readonly problems: readonly FieldProblem[];
-  /** The version that it is, as long as nothing is changed in it. */
+  /** The version as which the draft was saved; undefined once it is edited again. */
   readonly keptAs: number | undefined;
 }
 
@@ -19,12 +19,12 @@ export type ChangeDraft = (change: (before: Draft | undefined) => Draft | undefi
 
 export function useDraft(): readonly [Draft | undefined, ChangeDraft] {
   const { accountId } = useSite().account;
-  const find = useCallback(() => findBegun('routing', accountId) as Draft | undefined, [accountId]);
+  const find = useCallback(() => findUnsavedInput('routing', accountId) as Draft | undefined, [accountId]);
   const [draft, setDraft] = useState(find);
   const change = useCallback<ChangeDraft>(
     (decide) => {
       const next = decide(find());
-      keepBegun('routing', accountId, next, next?.keptAs !== undefined);
+      keepUnsavedInput('routing', accountId, next, next?.keptAs !== undefined);
       setDraft(next);
     },
     [accountId, find],

@@ -1,4 +1,4 @@
-/** What the fields of the settings may be, so that most mistakes are said while one types. A test compares the schema. */
+/** Value ranges of the settings, so that most mistakes are shown while typing. A test compares them with the schema. */
 export const LIMITS = {
   wrapUpMs: [0, 3_600_000],
   ringFirstMs: [0, 30_000],
@@ -13,5 +13,5 @@ export const LIMITS = {
 
 export type Limited = keyof typeof LIMITS;
 
-/** Of a department that the settings do not name. */
+/** Default queue settings for a department that has none. */
 export const ORDINARY_QUEUE = { strategy: 'longestIdle', ringMs: 15_000, maxWaitMs: 600_000 } as const;

@@ -1,29 +1,29 @@
-/** How the hospital serves its callers: one form, of which each saving is a version that can be gone back from. */
+/** Form for the hospital's call-handling settings. Each save creates a version that can be rolled back. */
 import { Alert, App, Button, Card, Form, Input, Select, Skeleton } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Settings } from '../../../../firmware-config/schema/settings.ts';
-import type { SettingsAnswer } from '../api.ts';
+import type { SettingsResponse } from '../api.ts';
 import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
-import { ask } from '../../../ui/api.ts';
-import { findBegun, keepBegun } from '../../../ui/unsaved-input.ts';
-import { useSending } from '../../../ui/form-frame.tsx';
-import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
-import { Shown } from '../../../ui/notice.tsx';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
+import { callApi } from '../../../ui/api.ts';
+import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
+import { useSubmission } from '../../../ui/form-frame.tsx';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError, useAsked } from '../../../ui/use-query.ts';
-import { RollBackButton, useActs, VersionsTable } from '../../config-versions/ui/versions.tsx';
+import { toApiError, useQuery } from '../../../ui/use-query.ts';
+import { RollBackButton, useActions, VersionsTable } from '../../config-versions/ui/versions.tsx';
 import { CodeList, LanguageField, NumberField } from './settings-fields.tsx';
 
-type Active = NonNullable<SettingsAnswer['status']>;
+type Active = NonNullable<SettingsResponse['status']>;
 type Queue = Settings['queues'][number];
 
-/** Long enough to be read, and for the table below to be looked at. */
-const OUTRUN_SECONDS = 15;
+/** How long a conflict warning is shown: enough to read it and check the version table. */
+const CONFLICT_NOTICE_SECONDS = 15;
 const STRATEGIES = ['longestIdle', 'fewestCalls', 'ringAll'] as const;
 
 function QueueFields({ at, department }: { readonly at: number; readonly department: string }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const numberOf = (field: keyof Queue, limits: Parameters<typeof NumberField>[0]['limits']) =>
     ({ name: ['queues', at, field], limits, of: department }) as const;
@@ -75,7 +75,7 @@ function QueueFields({ at, department }: { readonly at: number; readonly departm
 }
 
 function Queues({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
-  const { t, language } = useSpoken();
+  const { t, language } = useI18n();
   const { directory } = useSite();
   const nameOf = (id: string): string =>
     directory.departments.find((one) => one.id === id)?.names[language] ?? id;
@@ -161,15 +161,15 @@ function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
   );
 }
 
-interface BegunSettings {
-  /** Of the settings that were active. */
+interface UnsavedSettings {
+  /** Hash of the settings that were active when editing began. */
   readonly sha256: string;
-  /** Of each row, in order. */
+  /** The department of each queue row, in order. */
   readonly departmentIds: readonly string[];
   readonly values: Settings;
 }
 
-/** A name that was emptied is none. */
+/** Omits the hospital name if both of its fields are empty. */
 function withoutEmptyName({ hospital, ...settings }: Settings): Settings {
   const { zh = '', en = '' } = (hospital ?? {}) as Partial<NonNullable<Settings['hospital']>>;
   return zh === '' && en === '' ? settings : { ...settings, hospital: { zh, en } };
@@ -186,21 +186,21 @@ function SettingsForm(props: {
   const { accountId } = account;
   const { message } = App.useApp();
   const [form] = Form.useForm<Settings>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   const { document } = active;
-  const [begun] = useState(() => {
-    const found = findBegun('settings', accountId) as BegunSettings | undefined;
+  const [unsaved] = useState(() => {
+    const found = findUnsavedInput('settings', accountId) as UnsavedSettings | undefined;
     return found?.sha256 === active.sha256 ? found : undefined;
   });
-  // As they were when the form was opened: nobody loses what he has filled in because somebody adds a department.
-  const [departmentIds] = useState(() => begun?.departmentIds ?? directory.departments.map(({ id }) => id));
+  // Fix the rows when the form opens, so that input is not lost if another user adds a department.
+  const [departmentIds] = useState(() => unsaved?.departmentIds ?? directory.departments.map(({ id }) => id));
   useEffect(() => {
-    if (begun !== undefined || findBegun('settings', accountId) === undefined) return;
-    keepBegun('settings', accountId, undefined);
-    void message.warning(t('settings.begunOver'), OUTRUN_SECONDS);
-    // Once, when the form opens.
+    if (unsaved !== undefined || findUnsavedInput('settings', accountId) === undefined) return;
+    keepUnsavedInput('settings', accountId, undefined);
+    void message.warning(t('settings.begunOver'), CONFLICT_NOTICE_SECONDS);
+    // Run once, when the form opens.
   }, []);
-  // Every department has a row; one that no version has named is served by the defaults.
+  // Every department gets a row. One without saved settings uses the defaults.
   const queues = departmentIds.map(
     (id): Queue =>
       (document.queues.find(({ departmentId }) => departmentId === id) as Queue | undefined) ?? {
@@ -217,21 +217,21 @@ function SettingsForm(props: {
           .filter(({ departmentId }) => directory.departments.some(({ id }) => id === departmentId));
         const wanted = { ...document, ...values, dispatch: { ...document.dispatch, ...values.dispatch } };
         const body = { document: withoutEmptyName({ ...wanted, queues: rows }) };
-        const { version } = await ask('POST /api/settings/versions', { body });
+        const { version } = await callApi('POST /api/settings/versions', { body });
         const query = { insteadOf: active.refused?.version ?? active.version };
-        await ask('POST /api/settings/versions/:version/activate', { params: { version }, query }).catch(
+        await callApi('POST /api/settings/versions/:version/activate', { params: { version }, query }).catch(
           (error: unknown) => {
             if (toApiError(error).body.code !== 'PANEL_CHANGED_MEANWHILE') throw error;
-            // The form shows what counts now, and what was meant is not lost.
-            keepBegun('settings', accountId, undefined);
-            void message.warning(t('settings.outrun', { version }), OUTRUN_SECONDS);
+            // Show the settings that are now active. The user's changes remain as a saved, inactive version.
+            keepUnsavedInput('settings', accountId, undefined);
+            void message.warning(t('settings.outrun', { version }), CONFLICT_NOTICE_SECONDS);
             again();
             throw error;
           },
         );
       },
       () => {
-        keepBegun('settings', accountId, undefined);
+        keepUnsavedInput('settings', accountId, undefined);
         void message.success(t('settings.saved'));
         again();
         refresh();
@@ -244,10 +244,10 @@ function SettingsForm(props: {
       layout="vertical"
       requiredMark={false}
       disabled={!mayChange}
-      initialValues={begun?.values ?? { ...document, queues }}
+      initialValues={unsaved?.values ?? { ...document, queues }}
       onValuesChange={(_, values) => {
-        const kept: BegunSettings = { sha256: active.sha256, departmentIds, values };
-        keepBegun('settings', accountId, kept);
+        const kept: UnsavedSettings = { sha256: active.sha256, departmentIds, values };
+        keepUnsavedInput('settings', accountId, kept);
       }}
       onFinish={save}
       scrollToFirstError
@@ -266,15 +266,15 @@ function SettingsForm(props: {
 export function HospitalSettings(): ReactNode {
   const t = useTexts();
   const { account, directory, refresh } = useSite();
-  const read = useCallback(() => ask('GET /api/settings/versions'), []);
-  const [asked, again] = useAsked(read);
-  const { act, isBusy, notice } = useActs(() => {
+  const read = useCallback(() => callApi('GET /api/settings/versions'), []);
+  const [asked, again] = useQuery(read);
+  const { act, isBusy, notice } = useActions(() => {
     again();
     refresh();
   });
-  const mayChange = hasRole(account, ...RUNS_SITE);
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
   return (
-    <Shown asked={asked} again={again}>
+    <QueryResult asked={asked} again={again}>
       {({ status, versions = [] }) =>
         status === undefined ? (
           <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
@@ -289,7 +289,7 @@ export function HospitalSettings(): ReactNode {
               />
             )}
             <Card size="small">
-              {/* Another version has other values. The departments are there once call control has answered. */}
+              {/* The key resets the form for a new version. Departments are available once call control has responded. */}
               {directory.departments.length === 0 ? (
                 <Skeleton active />
               ) : (
@@ -307,7 +307,7 @@ export function HospitalSettings(): ReactNode {
                     isBusy={isBusy}
                     rollBack={(insteadOf) => {
                       act(
-                        () => ask('POST /api/settings/roll-back', { query: { insteadOf } }),
+                        () => callApi('POST /api/settings/roll-back', { query: { insteadOf } }),
                         t('routing.rolledBack'),
                       );
                     }}
@@ -322,7 +322,7 @@ export function HospitalSettings(): ReactNode {
                 activate={(version, insteadOf) => {
                   act(
                     () =>
-                      ask('POST /api/settings/versions/:version/activate', {
+                      callApi('POST /api/settings/versions/:version/activate', {
                         params: { version },
                         query: { insteadOf },
                       }),
@@ -334,6 +334,6 @@ export function HospitalSettings(): ReactNode {
           </>
         )
       }
-    </Shown>
+    </QueryResult>
   );
 }

@@ -1,11 +1,11 @@
-/** What belongs to the person who is logged in. */
+/** The logged-in user's passkeys, password and sessions. */
 import { App, Button, Card, Form, Input, Popconfirm } from 'antd';
 import type { ReactNode } from 'react';
-import { ask } from '../../../ui/api.ts';
+import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
-import { useSending } from '../../../ui/form-frame.tsx';
+import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
-import { makePasskey } from '../../../ui/passkeys.ts';
+import { createPasskey } from '../../../ui/passkeys.ts';
 import { useSite } from '../../../ui/site-context.ts';
 import { PasswordForm } from '../../login/ui/password-form.tsx';
 
@@ -18,13 +18,13 @@ function Passkeys(): ReactNode {
   const { account, settings, setSession } = useSite();
   const { message } = App.useApp();
   const [form] = Form.useForm<NewPasskey>();
-  const { isBusy, notice, send } = useSending(form);
+  const { isBusy, notice, send } = useSubmission(form);
   const add = ({ name }: NewPasskey): void => {
     send(
       async () => {
-        const response = await makePasskey(await ask('POST /api/passkeys/options'));
-        await ask('POST /api/passkeys', { body: { name: name.trim(), response } });
-        return ask('GET /api/session');
+        const response = await createPasskey(await callApi('POST /api/passkeys/options'));
+        await callApi('POST /api/passkeys', { body: { name: name.trim(), response } });
+        return callApi('GET /api/session');
       },
       (session) => {
         setSession(session);
@@ -35,8 +35,8 @@ function Passkeys(): ReactNode {
   };
   const remove = (id: string): void => {
     send(async () => {
-      await ask('POST /api/passkeys/remove', { body: { id } });
-      return ask('GET /api/session');
+      await callApi('POST /api/passkeys/remove', { body: { id } });
+      return callApi('GET /api/session');
     }, setSession);
   };
   return (
@@ -77,10 +77,10 @@ function Passkeys(): ReactNode {
 function OtherSessions(): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
-  const { isBusy, notice, send } = useSending();
+  const { isBusy, notice, send } = useSubmission();
   const end = (): void => {
     send(
-      () => ask('DELETE /api/session/others'),
+      () => callApi('DELETE /api/session/others'),
       () => void message.success(t('settings.othersEnded')),
     );
   };

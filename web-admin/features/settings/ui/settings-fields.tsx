@@ -1,4 +1,4 @@
-/** Fields of the settings, as people think of them: seconds, and lists of codes. */
+/** Form fields for the settings: durations in seconds, and code lists. */
 import { Form, Input, InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { LIMITS, type Limited } from '../model/settings-limits.ts';
@@ -9,14 +9,14 @@ import type { TextKey } from '../../../ui/texts-zh.ts';
 interface FieldProps {
   readonly name: readonly (string | number)[];
   readonly limits: Limited;
-  /** Whose name is read out when there is no label beside the field. */
+  /** Prefix of the accessible name, for a field without a visible label. */
   readonly of?: string;
   readonly label: TextKey;
   readonly help?: TextKey;
   readonly isOptional?: boolean;
 }
 
-/** The document has milliseconds. */
+/** The form shows seconds where the configuration has milliseconds. */
 const unitOf = (limits: Limited): number => (limits.endsWith('Ms') ? 1000 : 1);
 
 export function NumberField(props: FieldProps): ReactNode {
@@ -48,7 +48,7 @@ export function NumberField(props: FieldProps): ReactNode {
 
 const CODE = /^\d{1,16}$/;
 
-/** What is dialled, or chosen at the seat page. */
+/** Editor for the codes that agents dial or select on the seat page. */
 export function CodeList({ name }: { readonly name: 'notReadyReasons' | 'dispositions' }): ReactNode {
   const t = useTexts();
   const needed = [{ required: true, whitespace: true, message: t('login.needed') }];

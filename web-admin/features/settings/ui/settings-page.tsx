@@ -1,19 +1,19 @@
-/** What the hospital chooses, what belongs to the person who is logged in, and what the site was set up with. */
+/** The settings page: call-handling settings, the user's own account, and the site's fixed setup. */
 import { Card, Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { HospitalSettings } from './hospital-settings.tsx';
 import { OwnAccount } from './own-account.tsx';
 
-/** Who may read them (settings/api.ts). */
-const READERS = [...RUNS_SITE, 'supervisor', 'auditor'];
+/** Roles that may read the call-handling settings (api/settings-api.ts). */
+const READERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'];
 
 function SetUp(): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const facts = [
+  const details = [
     [t('settings.site'), settings.siteId],
     [t('settings.layout'), settings.layout],
     [t('settings.zone'), settings.zone],
@@ -27,7 +27,7 @@ function SetUp(): ReactNode {
     <Card size="small">
       <p className="hint">{t('settings.setUpHelp')}</p>
       <dl className="facts">
-        {facts.map(([name, value]) => (
+        {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>

@@ -1,18 +1,18 @@
-/** The ways out of the house, and whether the carrier answers each node. */
+/** The trunks page: each trunk's reachability from each node, its registrations, and test calls. */
 import { App, Button, Skeleton, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { RUNS_SITE } from '../../../auth/model/roles.ts';
-import { ask, type ApiError } from '../../../ui/api.ts';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
+import { callApi, type ApiError } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
-import { useTexts, wordOf } from '../../../ui/i18n.tsx';
+import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { toApiError } from '../../../ui/use-query.ts';
-import type { PictureTest, PictureTrunk } from '../../../site-state/site-snapshot.ts';
+import type { SnapshotTest, SnapshotTrunk } from '../../../site-state/site-snapshot.ts';
 
-/** Each service address at the carrier. */
-function Registrations({ of }: { readonly of: readonly PictureTrunk[] }): ReactNode {
+/** Shows the registration of each service address with the carrier. */
+function Registrations({ of }: { readonly of: readonly SnapshotTrunk[] }): ReactNode {
   const t = useTexts();
   return of
     .flatMap(({ registrations }) => registrations)
@@ -23,7 +23,7 @@ function Registrations({ of }: { readonly of: readonly PictureTrunk[] }): ReactN
     ));
 }
 
-function TestResult({ test }: { readonly test: PictureTest }): ReactNode {
+function TestResult({ test }: { readonly test: SnapshotTest }): ReactNode {
   const t = useTexts();
   const { outcome, status, returnedMs, failuresInARow } = test;
   if (outcome === null) return <Tag>{t('test.never')}</Tag>;
@@ -31,7 +31,7 @@ function TestResult({ test }: { readonly test: PictureTest }): ReactNode {
   return (
     <>
       <Tag color="red">
-        {wordOf(t, 'testOutcome', outcome)} {status ?? ''}
+        {codeText(t, 'testOutcome', outcome)} {status ?? ''}
       </Tag>
       {failuresInARow > 1 ? (
         <span className="bad-text">{t('test.failures', { count: failuresInARow })}</span>
@@ -40,18 +40,18 @@ function TestResult({ test }: { readonly test: PictureTest }): ReactNode {
   );
 }
 
-/** Whether somebody outside who dials an emergency number is heard here. */
-function TestCalls({ tests }: { readonly tests: readonly PictureTest[] }): ReactNode {
+/** Shows the test calls, which check that external calls to the emergency numbers arrive here. */
+function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): ReactNode {
   const t = useTexts();
   const { account, settings } = useSite();
   const { message } = App.useApp();
   const [running, setRunning] = useState('');
   const [error, setError] = useState<ApiError>();
-  const mayTest = hasRole(account, ...RUNS_SITE);
-  const run = ({ number, trunkId }: PictureTest): void => {
+  const mayTest = hasRole(account, ...OPERATOR_ROLES);
+  const run = ({ number, trunkId }: SnapshotTest): void => {
     setRunning(`${number} ${trunkId}`);
     setError(undefined);
-    ask('POST /api/test-calls', { body: { number, trunk: trunkId } })
+    callApi('POST /api/test-calls', { body: { number, trunk: trunkId } })
       .then(() => void message.success(t('test.done')))
       .catch((problem: unknown) => {
         setError(toApiError(problem));
@@ -60,12 +60,12 @@ function TestCalls({ tests }: { readonly tests: readonly PictureTest[] }): React
         setRunning('');
       });
   };
-  const keyOf = ({ number, trunkId }: PictureTest): string => `${number} ${trunkId}`;
+  const keyOf = ({ number, trunkId }: SnapshotTest): string => `${number} ${trunkId}`;
   return (
     <>
       <h2 className="gap-above">{t('test.title')}</h2>
       {error === undefined ? null : <ErrorNotice error={error} />}
-      <Table<PictureTest>
+      <Table<SnapshotTest>
         size="small"
         rowKey={keyOf}
         pagination={false}
@@ -109,7 +109,7 @@ export default function TrunksPage(): ReactNode {
   const { picture } = useLive();
   if (picture === undefined) return <Skeleton active />;
   const nodes = picture.nodes.filter(({ role }) => role === 'full');
-  const stateOf = (trunkId: string, node: string): PictureTrunk | undefined =>
+  const stateOf = (trunkId: string, node: string): SnapshotTrunk | undefined =>
     picture.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
   const columns = [
@@ -133,7 +133,7 @@ export default function TrunksPage(): ReactNode {
         return (
           <>
             <Tag color={seen.isUp === true ? 'green' : seen.isUp === false ? 'red' : 'default'}>{text}</Tag>
-            {/* There is a column for each node: the day stands above the time. */}
+            {/* Each node has its own column, so stack the date above the time. */}
             {timeText(seen.sinceWallMs, settings.zone, true)
               .split(' ')
               .map((part) => (
@@ -166,7 +166,7 @@ export default function TrunksPage(): ReactNode {
     {
       title: t('trunk.drWay'),
       key: 'dr',
-      render: (_: unknown, { drWay }: Trunk) => wordOf(t, 'drWay', drWay),
+      render: (_: unknown, { drWay }: Trunk) => codeText(t, 'drWay', drWay),
     },
   ];
   return (

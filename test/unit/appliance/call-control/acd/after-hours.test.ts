@@ -1,5 +1,5 @@
 import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { ClosingTime } from '../../../../../appliance/call-control/acd/after-hours.js';
+import { AfterHours } from '../../../../../appliance/call-control/acd/after-hours.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
@@ -7,11 +7,11 @@ import { parseExampleCalls } from '../../../../support/example-calls.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { QueueBench } from '../acd/model/queue-bench.js';
 
-/** Appointments are made until 18:00; then reception stands in. */
+/** The appointments department closes at 18:00, and reception then covers for it. */
 const { routing } = parseExampleCalls(parseSite(exampleSite()));
 
-spec('who waits when his department closes', (it) => {
-  it('goes to who stands in when the last call-taker has left, an emergency does not', async () => {
+spec('after-hours handling', (it) => {
+  it('moves queued callers, but not emergencies, to the covering department once the last agent has logged out', async () => {
     const clock = new FakeClock();
     const bench = new QueueBench();
     const said: string[] = [];
@@ -24,7 +24,7 @@ spec('who waits when his department closes', (it) => {
       apply: ({ kind }: CallEvent) => void said.push(`${callId} ${kind}`),
     });
     let minutes = 18 * 60 - 1;
-    const closing = new ClosingTime({
+    const closing = new AfterHours({
       routing: () => routing,
       now: () => ({ date: '2026-11-26', weekday: 4, minutes }),
       queue: () => bench.state,
@@ -34,11 +34,11 @@ spec('who waits when his department closes', (it) => {
     closing.start();
     minutes += 1;
     await clock.advance(60_000);
-    assert.equal(said, [], 'somebody is there');
+    assert.equal(said, [], 'an agent is still logged in');
     bench.seat('s1', { state: 'loggedOut' });
     minutes -= 1;
     await clock.advance(60_000);
-    assert.equal(said, [], 'it is open');
+    assert.equal(said, [], 'the department is open');
     minutes += 1;
     await clock.advance(60_000);
     assert.equal(said, ['c1 movedByTrigger']);

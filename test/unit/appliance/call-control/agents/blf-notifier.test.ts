@@ -1,6 +1,6 @@
 import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { Watchers } from '../../../../../appliance/call-control/agents/blf-notifier.js';
+import { BlfNotifier } from '../../../../../appliance/call-control/agents/blf-notifier.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
@@ -27,9 +27,9 @@ class Bench {
   called: readonly string[] = [];
   readonly told: string[] = [];
   waiting = 0;
-  /** Of the last document. */
+  /** The version of the last document sent. */
   version = -1;
-  readonly watchers = new Watchers({
+  readonly watchers = new BlfNotifier({
     clock: this.clock,
     signalling: {
       notify: (id, { body }) => {
@@ -47,14 +47,14 @@ class Bench {
   });
 
   async look(): Promise<string> {
-    this.watchers.look();
+    this.watchers.scheduleUpdate();
     await this.clock.advance(100);
     return this.said.splice(0).join(', ');
   }
 }
 
-spec('phones that watch a seat', (it) => {
-  it('hear at once how it is, and then of changes alone', async () => {
+spec('BLF notifier', (it) => {
+  it('sends the current state immediately and then only changes', async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
     assert.is(await bench.look(), 'x terminated');
@@ -69,14 +69,14 @@ spec('phones that watch a seat', (it) => {
     assert.is(await bench.look(), 'x terminated');
   });
 
-  it('hear who is rung for a call of the partner, which hears of ours', async () => {
+  it("shows seats ringing for the partner's calls and publishes local ones to the partner", async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
     assert.is(await bench.look(), 'x terminated');
     bench.watchers.onPartnerRinging(['s1', 's2']);
     assert.is(await bench.look(), 'x early');
     bench.isElsewhere = true;
-    assert.is(await bench.look(), 'x confirmed', 'he talks, and is rung for another call');
+    assert.is(await bench.look(), 'x confirmed', 'being in a call takes precedence over ringing');
     bench.calls = [rung];
     bench.called = ['s3'];
     await bench.look();
@@ -87,7 +87,7 @@ spec('phones that watch a seat', (it) => {
     assert.equal(bench.told, ['s1+s3', '']);
   });
 
-  it('that watched before this process was there hear all of it, under a number that is higher than before', async () => {
+  it('sends the full state with a higher version on a resumed subscription', async () => {
     const bench = new Bench();
     bench.calls = [talking];
     bench.watchers.add('x', '8001', 'dialog', true);
@@ -95,14 +95,14 @@ spec('phones that watch a seat', (it) => {
     assert.ok(bench.version > 1_000_000_000);
   });
 
-  it('hear who waits to be called back', async () => {
+  it('reports pending callbacks as MWI', async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'message-summary', false);
     bench.waiting = 2;
     assert.is(await bench.look(), 'x 0, x 2');
   });
 
-  it('hear all of it again when they ask again, and nothing when they do not watch any more', async () => {
+  it('resends the state on a refresh and sends nothing after unsubscribing', async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
     bench.watchers.refresh('x');
@@ -112,7 +112,7 @@ spec('phones that watch a seat', (it) => {
     assert.is(await bench.look(), '');
   });
 
-  it('are refused for what is not there', () => {
+  it('rejects unknown seats and events', () => {
     const { watchers } = new Bench();
     assert.equal(
       [

@@ -1,13 +1,13 @@
-import { obeyCommand } from '../../../../../appliance/call-control/agents/forward-command.js';
+import { executeCommand } from '../../../../../appliance/call-control/agents/forward-command.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** What each says when asked for the first, second ... time; the last answer stays. */
+/** Scripts each node's successive outcomes; the last one repeats. */
 function ask(here: readonly string[], partner: readonly (string | undefined)[]) {
   const clock = new FakeClock();
   const times = { here: 0, partner: 0 };
   const nth = <T>(answers: readonly T[], n: number): T => answers[Math.min(n, answers.length - 1)] as T;
-  const outcome = obeyCommand({
+  const outcome = executeCommand({
     here: () => Promise.resolve(nth(here, times.here++)),
     atPartner: () => Promise.resolve(nth(partner, times.partner++)),
     clock,
@@ -15,20 +15,20 @@ function ask(here: readonly string[], partner: readonly (string | undefined)[]) 
   return { clock, times, outcome };
 }
 
-spec('what a call-taker dials', (it) => {
-  it('is done here when it can be, and the partner hears nothing of it', async () => {
+spec("executing an agent's command", (it) => {
+  it('runs locally when possible, without involving the partner', async () => {
     const { outcome, times } = ask(['readyOk'], ['readyOk']);
     assert.is(await outcome, 'readyOk');
     assert.is(times.partner, 0);
   });
 
-  it('is done by the partner that dispatches the seat, or has its call', async () => {
+  it('runs on the partner when it dispatches the seat or has the call', async () => {
     assert.is(await ask(['notNow'], ['loginWrong']).outcome, 'loginWrong');
     assert.is(await ask(['noCall'], ['emergencyRaised']).outcome, 'emergencyRaised');
     assert.is(await ask(['noCall'], ['noCall']).outcome, 'noCall');
   });
 
-  it('is done here as soon as the seat or the call of a node that has died is here', async () => {
+  it("runs locally as soon as a failed node's seat or call has been taken over", async () => {
     for (const [notYet, done] of [
       ['notNow', 'readyOk'],
       ['noCall', 'emergencyRaised'],
@@ -39,13 +39,13 @@ spec('what a call-taker dials', (it) => {
     }
   });
 
-  it('is asked again of a partner that is about to give the seat away', async () => {
+  it('retries while the partner is about to hand over the seat', async () => {
     const { clock, outcome } = ask(['notNow', 'notNow', 'readyOk'], ['notNow']);
     await clock.advance(200);
     assert.is(await outcome, 'readyOk');
   });
 
-  it('is given up after two seconds', async () => {
+  it('gives up after two seconds', async () => {
     const { clock, outcome, times } = ask(['notNow'], [undefined]);
     await clock.advance(2000);
     assert.is(await outcome, 'notNow');

@@ -13,7 +13,7 @@ interface Directory {
 
 const { routing, telephony: given } = parseExampleCalls(parseSite(exampleSite()));
 
-/** @param change of every seat, as people change it while the site runs */
+/** @param change Applied to every seat, like a run-time staff change. */
 function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> = () => ({})): Directory {
   const telephony = { ...given, seats: given.seats.map((seat) => ({ ...seat, ...change(seat) })) };
   const control = { routing, seats: { nodes: ['a', 'b'] } };
@@ -21,8 +21,8 @@ function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> =
   return adminMethods(parts)['directory']!({}) as Directory;
 }
 
-spec('the calls that call control tells of', (it) => {
-  it('have no number that is withheld, unless they are emergencies', () => {
+spec('admin method: calls', (it) => {
+  it('hides a withheld number except for emergencies', () => {
     const party = { kind: 'trunk', trunkId: 'main', number: '', withheldNumber: '13800138000' } as const;
     const call = openCall(
       {
@@ -46,7 +46,7 @@ spec('the calls that call control tells of', (it) => {
     );
   });
 
-  it('are emergencies also while the patient is called back', () => {
+  it('marks the callback of an emergency as an emergency', () => {
     const call = openCall(
       {
         callId: 'c',
@@ -82,8 +82,8 @@ spec('the calls that call control tells of', (it) => {
   });
 });
 
-spec('the directory of call control', (it) => {
-  it('says to which departments numbers for emergencies lead', () => {
+spec('admin method: directory', (it) => {
+  it('marks the departments that emergency numbers route to', () => {
     const { departments } = directoryWith();
     assert.ok(departments.length > 1);
     assert.equal(
@@ -92,10 +92,10 @@ spec('the directory of call control', (it) => {
     );
   });
 
-  it('names the departments that one node alone serves since their seats were changed', () => {
+  it('lists departments that only one node serves after a seat change', () => {
     assert.equal(directoryWith().oneSided, []);
     const withoutOne = directoryWith(({ extension }) => (extension === '8012' ? { departments: [] } : {}));
-    assert.equal(withoutOne.oneSided, [], 'one seat can only be at one node');
+    assert.equal(withoutOne.oneSided, [], 'a single seat cannot be spread over two nodes');
     const atB = directoryWith(({ departments, dispatchNode }) => ({
       departments: [
         ...departments.filter((id) => id !== 'complaints'),

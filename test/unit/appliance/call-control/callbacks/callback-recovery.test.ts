@@ -3,7 +3,7 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import type { CallbackRecord } from '../../../../../cluster/store/cdr/cdr-port.js';
 import { assert, spec } from '../../../../support/spec.js';
-import { FakeCallRecords } from '../../../../support/fakes/fake-call-records.js';
+import { FakeCdrs } from '../../../../support/fakes/fake-call-records.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const ASK_MS = 2000;
@@ -27,10 +27,10 @@ function place(entryId: string, home = 'a'): CallbackRecord {
   };
 }
 
-/** A store with places that were written before the process began. */
+/** Opens a store with callback records that were written before the process started. */
 async function openBench(places: readonly CallbackRecord[], clockWrongByMs = 0) {
   const clock = new FakeClock();
-  const records = new FakeCallRecords('a', clock);
+  const records = new FakeCdrs('a', clock);
   for (const one of places) records.callback(one);
   const bench = { clock, records, isAway: false, unwrittenMs: 0, known: new Set<string>(), recalled: [''] };
   bench.recalled = [];
@@ -56,8 +56,8 @@ async function openBench(places: readonly CallbackRecord[], clockWrongByMs = 0) 
   return Object.assign(bench, { stored, soon });
 }
 
-spec('places of callbacks out of the store', (it) => {
-  it('come back to who holds the service address, and once', async () => {
+spec('callback recovery from the store', (it) => {
+  it('restores callbacks once, on the holder of their service address', async () => {
     const { stored, soon } = await openBench([place('1'), place('2'), place('3', 'b')]);
     stored.onHolder('a', true);
     stored.onHolder('b', false);
@@ -68,14 +68,14 @@ spec('places of callbacks out of the store', (it) => {
     assert.equal(await soon(), ['1', '2', '3']);
   });
 
-  it('that live state has are left alone', async () => {
+  it('skips callbacks that live state already has', async () => {
     const bench = await openBench([place('1'), place('2')]);
     bench.known.add('1');
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(), ['2']);
   });
 
-  it('are asked for until the store answers', async () => {
+  it('retries until the store responds', async () => {
     const bench = await openBench([place('1')]);
     bench.isAway = true;
     bench.stored.onHolder('a', true);
@@ -84,7 +84,7 @@ spec('places of callbacks out of the store', (it) => {
     assert.equal(await bench.soon(ASK_MS), ['1']);
   });
 
-  it('wait for what the process before wrote, which may say that somebody was called', async () => {
+  it("waits for the previous process's unwritten records, which may complete a callback", async () => {
     const bench = await openBench([place('1')]);
     bench.unwrittenMs = 60_000;
     bench.stored.onHolder('a', true);
@@ -94,7 +94,7 @@ spec('places of callbacks out of the store', (it) => {
     assert.equal(await bench.soon(ASK_MS), []);
   });
 
-  it('are not asked for when the address has gone meanwhile', async () => {
+  it('stops when the address has moved in the meantime', async () => {
     const bench = await openBench([place('1')]);
     bench.isAway = true;
     bench.stored.onHolder('a', true);
@@ -106,7 +106,7 @@ spec('places of callbacks out of the store', (it) => {
     assert.equal(await bench.soon(), ['1']);
   });
 
-  it('come back although the clock was wrong at the start, and is set later', async () => {
+  it('restores callbacks when the clock was wrong at start-up and is corrected later', async () => {
     for (const wrongByMs of [-3_600_000, 3_600_000]) {
       const bench = await openBench([place('1')], wrongByMs);
       bench.stored.onHolder('a', true);
@@ -117,7 +117,7 @@ spec('places of callbacks out of the store', (it) => {
     }
   });
 
-  it('written since the process began are in live state, or done', async () => {
+  it('ignores records written since the process started', async () => {
     const bench = await openBench([]);
     bench.records.callback(place('1'));
     bench.stored.onHolder('a', true);

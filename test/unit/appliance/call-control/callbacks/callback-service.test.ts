@@ -1,16 +1,16 @@
-import { CallbackDesk } from '../../../../../appliance/call-control/callbacks/callback-service.js';
+import { CallbackService } from '../../../../../appliance/call-control/callbacks/callback-service.js';
 import type {
   CallState,
   Party,
   Place,
 } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { Dispatcher } from '../../../../../appliance/call-control/acd/acd.js';
+import { Acd } from '../../../../../appliance/call-control/acd/acd.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { settings } from '../acd/model/queue-bench.js';
-import type { CallbackNote } from '../../../../../appliance/call-control/cdr/call-observer.js';
+import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
@@ -22,39 +22,39 @@ const place: Place = {
   trigger: undefined,
 };
 
-/** A desk with a queue and one seat; SIP and the relay write down what they are asked. */
+/** A callback service with an ACD and one seat. The SIP and media fakes record their commands. */
 class Bench {
   readonly clock = new FakeClock();
   readonly said: string[] = [];
   readonly opened: CallState[] = [];
-  readonly notes: CallbackNote[] = [];
-  readonly queue: Dispatcher;
-  readonly desk: CallbackDesk;
-  isRelayIll = false;
-  /** No rule allows the house to call there. */
+  readonly notes: CallbackUpdate[] = [];
+  readonly queue: Acd;
+  readonly desk: CallbackService;
+  isRelayUnhealthy = false;
+  /** Whether the dialling rules forbid the number. */
   isBarred = false;
-  /** Of the department; undefined: it is open. */
+  /** When the department opens; undefined if it is open. */
   closedUntilWallMs: number | undefined;
-  /** Numbers of which the partner was told that it need not call them any more. */
+  /** Numbers for which the partner was notified that no callback is needed. */
   readonly told: string[] = [];
   #ids = 0;
 
   constructor() {
     const { clock } = this;
-    this.queue = new Dispatcher({
+    this.queue = new Acd({
       node: 'a',
       settings: settings(),
       clock,
       log,
-      onTell: () => undefined,
+      onPublish: () => undefined,
       facts: { put: () => undefined, remove: () => undefined },
       onEffect: (effect) => {
         if ('callId' in effect) this.desk.onDispatch(effect);
       },
     });
     const relay = (): Promise<string> =>
-      this.isRelayIll ? Promise.reject(new Error('ill')) : Promise.resolve('sdp');
-    this.desk = new CallbackDesk({
+      this.isRelayUnhealthy ? Promise.reject(new Error('ill')) : Promise.resolve('sdp');
+    this.desk = new CallbackService({
       node: 'a',
       queue: this.queue,
       clock,
@@ -83,7 +83,7 @@ class Bench {
       closedUntil: () => this.closedUntilWallMs,
       mayCall: (_number, isUrgent) => isUrgent || !this.isBarred,
       normalise: (number) => number.replace(/^86/, ''),
-      tellOver: (number) => this.told.push(number),
+      publishCallbackOver: (number) => this.told.push(number),
       nextCallId: () => `n${String((this.#ids += 1))}`,
       newMediaCallId: (callId) => `m-${callId}`,
       open: (state) => this.opened.push(state),
@@ -94,7 +94,7 @@ class Bench {
   seat(state: 'ready' | 'wrapUp' = 'ready'): void {
     const seat = {
       seatId: 's1',
-      callTakerId: 't1',
+      agentId: 't1',
       state,
       reason: undefined,
       departmentIds: ['appointments'],
@@ -106,7 +106,7 @@ class Bench {
     this.queue.apply({ kind: 'seatChanged', seat });
   }
 
-  /** He asks for it, hears that he will be called, and puts down the phone. */
+  /** Simulates a caller who requests a callback and hangs up. */
   ask(): void {
     this.desk.keep(callOf(PATIENT), place, 'asked');
     this.desk.callClosed(callOf(PATIENT));
@@ -117,7 +117,7 @@ class Bench {
     return this.said.splice(0).join(', ');
   }
 
-  /** The call-taker is there, and the call that was made for him ends. */
+  /** Simulates one attempt: the agent answers and the callback call then ends. */
   async attempt(dueMs: number, answeredWallMs: number | undefined, status = 486): Promise<void> {
     const leg = /INVITE (\S+)/.exec(await this.take(dueMs))?.[1] ?? 'none';
     this.desk.onLeg({ kind: 'answered', legId: leg, sdp: 'x' });
@@ -142,12 +142,12 @@ function callOf(party: Party, changes: Partial<CallState> = {}): CallState {
   return { ...opened, departmentId: 'appointments', place, ...changes };
 }
 
-spec('who is called back', (it) => {
-  it('is called when it is his turn, by a call-taker who sees his number and hears of nobody else', async () => {
+spec('callbacks', (it) => {
+  it("ring a seat in queue order and show it the patient's number", async () => {
     const bench = new Bench();
     bench.seat();
     bench.desk.keep(callOf(PATIENT), place, 'asked');
-    assert.is(await bench.take(20_000), '', 'he is still told that he will be');
+    assert.is(await bench.take(20_000), '', 'the caller is still hearing the confirmation');
     bench.desk.callClosed(callOf(PATIENT));
     assert.is(await bench.take(4999), '');
     assert.is(await bench.take(1), 'INVITE n2-0 from 13800138000');
@@ -163,14 +163,14 @@ spec('who is called back', (it) => {
     );
   });
 
-  it('is called also when nobody can tell any more that he has hung up', async () => {
+  it('are made even if the end of the original call is never reported', async () => {
     const bench = new Bench();
     bench.seat();
     bench.desk.keep(callOf(PATIENT), place, 'asked');
     assert.match(await bench.take(60_000), /^INVITE /);
   });
 
-  it('is called three times, and then no more', async () => {
+  it('are given up after three attempts', async () => {
     const bench = new Bench();
     bench.seat();
     bench.ask();
@@ -180,7 +180,7 @@ spec('who is called back', (it) => {
     assert.is(bench.notes.at(-1)?.attempts, 3);
   });
 
-  it('is called once when there is no such number, unless he is an emergency', async () => {
+  it('are not retried for a nonexistent number, except for an emergency', async () => {
     const bench = new Bench();
     bench.seat();
     bench.ask();
@@ -189,15 +189,15 @@ spec('who is called back', (it) => {
     assert.equal(bench.queue.state.entries, {});
     const urgent = new Bench();
     urgent.seat();
-    urgent.desk.keepLost(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    urgent.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
     await urgent.attempt(0, undefined, 404);
     assert.match(await urgent.take(20_000), /^INVITE /);
   });
 
-  it('has one place, with the older clock and whatever made him urgent, however often he asks', async () => {
+  it('merge repeated requests into one entry with the earliest time and the emergency trigger', async () => {
     const bench = new Bench();
     const early = place.arrivedWallMs - 60_000;
-    bench.desk.keepLost(
+    bench.desk.requestForLostCall(
       callOf(PATIENT, { place: { ...place, arrivedWallMs: early, trigger: 'number 120' } }),
     );
     bench.desk.keep(callOf({ ...PATIENT, number: `86${PATIENT.number}` }), place, 'asked');
@@ -211,7 +211,7 @@ spec('who is called back', (it) => {
     assert.equal(bench.told, []);
   });
 
-  it('has his place here when he had one at the partner, with its clock', () => {
+  it('take over an entry from the partner with its waiting time', () => {
     const [a, b] = [new Bench(), new Bench()];
     const early = place.arrivedWallMs - 60_000;
     b.desk.keep(callOf(PATIENT), { ...place, arrivedWallMs: early }, 'asked');
@@ -223,20 +223,20 @@ spec('who is called back', (it) => {
     assert.is(a.queue.state.entries['n1']?.arrivedWallMs, early);
   });
 
-  it('is not called any more when he has called again and been served', async () => {
+  it('are cancelled when the patient calls again and is answered', async () => {
     const bench = new Bench();
     bench.seat();
     bench.ask();
     await bench.take(5000);
     bench.desk.onAnswered(callOf({ ...PATIENT, number: '13900139000' }));
-    assert.is(await bench.take(), '', 'it was somebody else');
+    assert.is(await bench.take(), '', 'that was a different caller');
     bench.desk.onAnswered(callOf(PATIENT));
     assert.is(await bench.take(), 'end n2-0, close m-n2');
     assert.equal(bench.queue.state.entries, {});
     assert.equal(bench.notes.at(-1)?.state, 'done');
   });
 
-  it('is not called any more when he was called back, although he has asked again meanwhile', async () => {
+  it('are cancelled by a successful callback even if requested again meanwhile', async () => {
     const bench = new Bench();
     bench.seat();
     bench.ask();
@@ -250,12 +250,12 @@ spec('who is called back', (it) => {
     assert.equal(bench.queue.state.entries, {});
   });
 
-  it('is not called before his department is open again, whenever it closes, and keeps his place until then', async () => {
+  it('wait until the department reopens and keep their position', async () => {
     const DAY_MS = 86_400_000;
     const bench = new Bench();
     bench.ask();
     bench.closedUntilWallMs = bench.clock.wallMs() + 2 * DAY_MS;
-    // Nobody was ready; now a seat is, which serves another department as well.
+    // No seat was ready until now; this one also serves another department.
     assert.is(await bench.take(DAY_MS + 5000), '');
     bench.seat();
     assert.is(await bench.take(DAY_MS - 5001), '');
@@ -270,16 +270,18 @@ spec('who is called back', (it) => {
     assert.match(await other.take(1), /^INVITE /);
   });
 
-  it('is called at once when his line was cut today, whether the department is still open or not', async () => {
+  it('ignore business hours for a call that was dropped the same day', async () => {
     const bench = new Bench();
     bench.seat();
     bench.closedUntilWallMs = bench.clock.wallMs() + 60_000;
-    bench.desk.keepLost(callOf(PATIENT, { place: { ...place, arrivedWallMs: bench.clock.wallMs() } }));
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { place: { ...place, arrivedWallMs: bench.clock.wallMs() } }),
+    );
     assert.match(await bench.take(), /^INVITE /);
     const old = new Bench();
     old.seat();
     old.closedUntilWallMs = old.clock.wallMs() + 60_000;
-    old.desk.keepLost(
+    old.desk.requestForLostCall(
       callOf(PATIENT, { place: { ...place, arrivedWallMs: old.clock.wallMs() - 86_400_000 } }),
     );
     assert.is(await old.take(59_999), '');
@@ -287,19 +289,19 @@ spec('who is called back', (it) => {
     assert.match(await old.take(1), /^INVITE /);
   });
 
-  it('is called again soon when he is an emergency, but not at once', async () => {
+  it('are retried after a short delay for an emergency', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.keepLost(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
     await bench.attempt(0, undefined);
     assert.is(await bench.take(19_999), '');
     assert.match(await bench.take(1), /^INVITE /);
   });
 
-  it('keeps his place as an emergency that was not reached, until somebody takes care of it', async () => {
+  it('stay queued for an unreached emergency until a user handles it', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.keepLost(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
     for (const dueMs of [0, 20_000, 20_000]) await bench.attempt(dueMs, undefined);
     assert.is(await bench.take(86_400_000), '');
     const [entry] = Object.values(bench.queue.state.entries);
@@ -308,14 +310,14 @@ spec('who is called back', (it) => {
     const after = new Bench();
     after.seat();
     after.desk.restore(entry);
-    assert.is(await after.take(86_400_000), '', 'at the partner, too');
+    assert.is(await after.take(86_400_000), '', 'also after a takeover');
     assert.is(after.desk.giveUp(entry.callId), true);
     assert.equal(after.queue.state.entries, {});
     assert.is(after.notes.at(-1)?.state, 'givenUp');
     assert.is(after.desk.giveUp(entry.callId), false);
   });
 
-  it('is not called again when he has answered', async () => {
+  it('are not repeated once the patient has answered', async () => {
     const bench = new Bench();
     bench.seat();
     bench.ask();
@@ -324,7 +326,7 @@ spec('who is called back', (it) => {
     assert.is(bench.notes.at(-1)?.state, 'done');
   });
 
-  it('has his place again out of the store, with his clock, and is remembered when he has been served', async () => {
+  it('are restored from the store with their waiting time and recorded when served', async () => {
     const first = new Bench();
     first.desk.keep(callOf(PATIENT), place, 'asked');
     const [note] = first.notes;
@@ -332,7 +334,7 @@ spec('who is called back', (it) => {
     const bench = new Bench();
     bench.seat();
     assert.is(bench.desk.hasRecorded('stored'), false);
-    bench.desk.recall({ ...note, entryId: 'stored', generation: 6, attempts: 1 });
+    bench.desk.restoreFromStore({ ...note, entryId: 'stored', generation: 6, attempts: 1 });
     const [entry] = Object.values(bench.queue.state.entries);
     assert.is(entry?.arrivedWallMs, place.arrivedWallMs);
     await bench.attempt(0, 7);
@@ -344,59 +346,59 @@ spec('who is called back', (it) => {
         [entry?.callId, undefined, 'calling', 1],
         [entry?.callId, undefined, 'done', 2],
       ],
-      'the store has a newer generation than this node after a power cut',
+      'after a power failure the store has a newer generation than this node',
     );
     assert.is(bench.desk.hasRecorded('stored'), true);
   });
 
-  it('is the first of all at once when his line was cut, an emergency as one', async () => {
+  it('put a dropped emergency first in the queue immediately', async () => {
     const bench = new Bench();
     bench.desk.keep(callOf({ ...PATIENT, number: '13900139000' }), place, 'lost');
-    bench.desk.keepLost(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
     bench.seat();
     assert.match(await bench.take(), /from 13800138000/);
     assert.is(Object.values(bench.queue.state.entries).length, 2);
   });
 
-  it('keeps no place for a number that is withheld, and none for a call in no department', () => {
+  it('are not created for a withheld number or a call without a department', () => {
     const bench = new Bench();
     bench.desk.keep(callOf({ ...PATIENT, number: 'anonymous' }), place, 'asked');
-    bench.desk.keepLost(callOf(PATIENT, { departmentId: undefined }));
-    bench.desk.keepLost(callOf({ ...PATIENT, number: '', withheldNumber: '13800138000' }));
+    bench.desk.requestForLostCall(callOf(PATIENT, { departmentId: undefined }));
+    bench.desk.requestForLostCall(callOf({ ...PATIENT, number: '', withheldNumber: '13800138000' }));
     assert.equal(bench.queue.state.entries, {});
   });
 
-  it('keeps no place where the house may not call, unless he is an emergency', () => {
+  it('are not created for a barred number, except for an emergency', () => {
     const bench = new Bench();
     bench.isBarred = true;
     bench.desk.keep(callOf(PATIENT), place, 'asked');
     assert.equal(bench.queue.state.entries, {});
-    bench.desk.keepLost(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
     assert.is(Object.values(bench.queue.state.entries).length, 1);
   });
 
-  it('is an emergency whose line was cut, also by a number that is withheld from all others', async () => {
+  it('use the withheld number of a dropped emergency', async () => {
     const bench = new Bench();
     const party = { ...PATIENT, number: '', withheldNumber: '13800138000' };
-    bench.desk.keepLost(callOf(party, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(callOf(party, { place: { ...place, trigger: 'number 120' } }));
     bench.seat();
     assert.match(await bench.take(), /from 13800138000/);
   });
 
-  it('has his turn again when the seat does not answer or the relay is ill', async () => {
+  it('are offered again when the seat does not answer or rtpengine fails', async () => {
     const bench = new Bench();
-    bench.isRelayIll = true;
+    bench.isRelayUnhealthy = true;
     bench.desk.keep(callOf(PATIENT), place, 'lost');
     bench.seat();
     assert.is(await bench.take(), 'end n2-0, close m-n2');
-    bench.isRelayIll = false;
+    bench.isRelayUnhealthy = false;
     assert.is(await bench.take(20_000), 'INVITE n3-0 from 13800138000');
     bench.desk.onLeg({ kind: 'failed', legId: 'n3-0', status: 486 });
     assert.is(await bench.take(), 'end n3-0, close m-n3');
     assert.is(Object.values(bench.queue.state.entries).length, 1);
   });
 
-  it('does not count on a phone that refuses calls by itself', async () => {
+  it('set a seat to not ready when its phone keeps rejecting without ringing', async () => {
     const bench = new Bench();
     bench.desk.keep(callOf(PATIENT), place, 'lost');
     bench.seat();
@@ -407,15 +409,15 @@ spec('who is called back', (it) => {
     assert.is(bench.queue.state.seats['s1']?.state, 'notReady');
   });
 
-  it('goes with its address: nothing rings for it any more, and whoever gets it rings', async () => {
+  it('move with their address: the old node stops ringing and the new one starts', async () => {
     const [before, after] = [new Bench(), new Bench()];
     before.desk.keep(callOf(PATIENT), place, 'lost');
     before.seat();
     await before.take();
     const [entry] = Object.values(before.queue.state.entries);
     const left: string[] = [];
-    before.desk.letGo('b', (id) => left.push(id));
-    before.desk.letGo('a', (id) => left.push(id));
+    before.desk.handOff('b', (id) => left.push(id));
+    before.desk.handOff('a', (id) => left.push(id));
     assert.equal(left, ['n1']);
     assert.is(await before.take(), 'end n2-0, close m-n2');
     after.seat();

@@ -3,66 +3,66 @@ import { openCall } from '../../../../../appliance/call-control/calls/model/next
 import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import type { MediaPort } from '../../../../../appliance/call-control/ports/media-port.js';
 import type { SignallingPort } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import { PromptFiles } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import { RunningCall, type CallHouse } from '../../../../../appliance/call-control/calls/call-session.js';
+import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
+import { CallSession, type CallHouse } from '../../../../../appliance/call-control/calls/call-session.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
 import { mediaErrors } from '../../../../../appliance/call-control/media/errors.js';
-import { quietHouse, quietSignalling } from '../../../../support/fakes/fake-call-house.js';
+import { quietHouse, noopSignalling } from '../../../../support/fakes/fake-call-house.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** A call whose relay and SIP write down what they are asked, and do what the test says. */
+/** A call session with scripted media and SIP fakes that record their commands. */
 class Bench {
   readonly said: string[] = [];
   readonly closed: string[] = [];
-  /** Where media was opened. */
+  /** The home node IDs for which media was opened. */
   readonly homes = new Set<string | undefined>();
-  /** Whether the relay was asked first of all, each time that it made an offer to a seat. */
+  /** Whether each offer to a seat had raised priority. */
   readonly urgent: (boolean | undefined)[] = [];
-  /** States that live state, and with it the partner, has got. */
+  /** The states published to live state, and thus to the partner. */
   readonly told: string[] = [];
   readonly clock = new FakeClock();
-  readonly call: RunningCall;
-  isRelayIll = false;
-  /** Leg whose phone takes nothing new now. */
+  readonly call: CallSession;
+  isRelayUnhealthy = false;
+  /** A leg whose phone currently rejects re-INVITEs. */
   busy: string | undefined;
-  /** Its connection has gone with the node that it led to. */
+  /** Whether the phone's connection was lost with a failed node. */
   isPhoneAway = false;
-  /** Its file is damaged. */
+  /** A file that cannot be played. */
   damaged = '';
-  /** Has hung up, and nobody was told. */
+  /** Whether the party has hung up unnoticed. */
   isGhost = false;
   hasPartner = false;
-  /** Nobody here speaks what the caller offers. */
+  /** Whether the caller offers no supported codec. */
   isForeign = false;
   fault: string | undefined;
-  /** Whoever hears that the call is closed meets a fault of ours. */
+  /** Whether the `onClosed` listener throws. */
   isEndRefused = false;
 
   readonly #note = (text: string): void => void this.said.push(text);
 
-  /** Of whoever is called. */
+  /** The value passed with the last outgoing INVITE. */
   oldInviteUntilMs: number | undefined;
-  /** What everybody was told last. */
+  /** The SDP last sent to every leg. */
   ours = '';
-  /** What the relay says. */
+  /** The SDP that rtpengine returns. */
   answer = 'answer';
-  /** What the relay would offer the other party now. */
+  /** The offer that rtpengine would now make to the other party. */
   offer = '';
 
-  /** @param sdp of the caller */
+  /** @param sdp The caller's offer. */
   constructor(sdp = 'offer') {
     const note = this.#note;
     const relay = (text: string): Promise<string> => {
       note(text);
-      return this.isRelayIll
+      return this.isRelayUnhealthy
         ? Promise.reject(mediaErrors.MEDIA_NO_ANSWER({ command: text, deadlineMs: 1500 }))
         : Promise.resolve(this.answer);
     };
     const media = this.#media(relay);
     const signalling: SignallingPort = {
-      ...quietSignalling,
+      ...noopSignalling,
       ringBack: () => {
         note('180');
       },
@@ -89,7 +89,7 @@ class Bench {
           ? Promise.reject(signallingErrors.SIGNALLING_REFUSED({ leg, status: 503 }))
           : relay('re-INVITE');
       },
-      toldTo: () => this.ours,
+      lastSentSdp: () => this.ours,
     };
     const facts = {
       callId: 'c',
@@ -101,11 +101,11 @@ class Bench {
       party: { kind: 'trunk', trunkId: 'main', number: '1' },
       direction: 'inbound',
     } as const;
-    this.call = new RunningCall(openCall(facts, this.clock.wallMs()), {
+    this.call = new CallSession(openCall(facts, this.clock.wallMs()), {
       media,
       signalling,
       house: this.#house(),
-      prompts: new PromptFiles('/prompts', () => ['zh']),
+      prompts: new PromptResolver('/prompts', () => ['zh']),
       clock: this.clock,
       ringFirstMs: 3000,
       log: openLog({ name: 'test', level: 'silent' }),
@@ -118,7 +118,7 @@ class Bench {
       readSlownessMs: () => 0,
       adopt: () => undefined,
       unblock: (legs) => relay(`unblock ${legs.map(({ legTag }) => legTag).join(' ')}`).then(() => undefined),
-      writeDown: () => Promise.resolve(),
+      persistCall: () => Promise.resolve(),
       takeOver: () => Promise.resolve(),
       giveBack: () => Promise.resolve(true),
       findLost: () => Promise.resolve(),
@@ -179,7 +179,7 @@ class Bench {
       partyLost: (legId) => {
         this.#note(`lost ${legId}`);
       },
-      keepPlace: () => {
+      requestCallback: () => {
         this.#note('place kept');
       },
       newMediaCallId: () => 'new',
@@ -200,15 +200,15 @@ class Bench {
   }
 }
 
-const sealed = (key: string): string =>
+const srtpSdp = (key: string): string =>
   `m=audio 4000 RTP/SAVP 8\r\na=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:${key}`;
 
 const place = { departmentId: 'd', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
 const queued: CallEvent = { kind: 'queued', place };
 const offered: CallEvent = { kind: 'seatOffered', offerId: 'o', seatId: 's1' };
 
-spec('a call at work', (it) => {
-  it('greets who waits, then plays music, and says nothing to who is answered at once', async () => {
+spec('call session', (it) => {
+  it('plays the greeting and then music on hold, but nothing to a caller who is connected immediately', async () => {
     const bench = new Bench();
     assert.is(
       await bench.do(queued, 10_000),
@@ -222,14 +222,14 @@ spec('a call at work', (it) => {
     assert.is(quick.call.state.name, 'talking');
   });
 
-  it('says one thing after another to who waits, and leaves out what would be old by then', async () => {
+  it('plays announcements in sequence and skips those that would be stale', async () => {
     const bench = new Bench();
     await bench.do(queued, 400);
     bench.said.length = 0;
     bench.call.announce(['callbackOffer.wav'], 'wait');
     bench.call.announce(['position.wav'], 'skip');
     await bench.clock.advance(800);
-    assert.is(bench.said.join(', '), '', 'the greeting is not over');
+    assert.is(bench.said.join(', '), '', 'the greeting is still playing');
     await bench.clock.advance(1200);
     assert.is(bench.said.join(', '), 'play c-0 callbackOffer.wav, play c-0 hold.wav');
     bench.said.length = 0;
@@ -239,7 +239,7 @@ spec('a call at work', (it) => {
     assert.is(bench.said.join(', '), place);
   });
 
-  it('leaves out what cannot be played, and does not leave him in silence', async () => {
+  it('skips a file that cannot be played and continues with the next', async () => {
     const bench = new Bench();
     bench.damaged = 'greeting.wav';
     bench.call.apply(queued);
@@ -248,7 +248,7 @@ spec('a call at work', (it) => {
     assert.match(bench.said.join(', '), /200, play c-0 callbackOffer.wav, play c-0 hold.wav$/);
   });
 
-  it('says what it has to say from the first moment behind the greeting', async () => {
+  it('plays an early announcement after the greeting', async () => {
     const bench = new Bench();
     bench.call.apply(queued);
     bench.call.announce(['callbackOffer.wav'], 'wait');
@@ -257,7 +257,7 @@ spec('a call at work', (it) => {
     assert.is(bench.said.join(', '), `enqueue, alone, 200, ${heard}`);
   });
 
-  it('says nothing of a queue to who was answered meanwhile and is on hold', async () => {
+  it('plays no queue announcement to a caller who has since been connected and put on hold', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.call.announce(['position.wav', 'number-1.wav'], 'skip');
@@ -268,23 +268,23 @@ spec('a call at work', (it) => {
     assert.is(await bench.do(held, 5000), 'play c-0 hold.wav');
   });
 
-  it('plays its music again at a relay that was restarted, and nothing to who does not wait', async () => {
+  it('restarts music on hold after an rtpengine restart, but not for a connected call', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.said.length = 0;
-    bench.call.playAgain();
+    bench.call.restorePlayback();
     await bench.clock.advance(0);
     assert.is(bench.said.join(', '), 'play c-0 hold.wav');
     await bench.do(offered);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 1000);
     bench.said.length = 0;
-    bench.call.playAgain();
+    bench.call.restorePlayback();
     await bench.clock.advance(0);
     assert.is(bench.said.join(', '), '');
   });
 
-  it('plays music again to who is on hold when the relay has forgotten the call', async () => {
+  it('restarts music for a held party after rtpengine has lost the call', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered);
@@ -298,7 +298,7 @@ spec('a call at work', (it) => {
     assert.ok((await bench.do({ kind: 'mediaLost' }, 1000)).endsWith('play c-0 hold.wav'));
   });
 
-  it('has its media at the service address that it came to, also when the relay has lost it', async () => {
+  it("keeps the media on the call's service address when it is rebuilt", async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered);
@@ -306,10 +306,10 @@ spec('a call at work', (it) => {
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 1000);
     await bench.do({ kind: 'mediaLost' }, 1000);
     assert.equal([...bench.homes], ['a']);
-    assert.is(bench.call.state.mediaCallId, 'new', 'and by another name there');
+    assert.is(bench.call.state.mediaCallId, 'new', 'the rebuilt session has a new ID');
   });
 
-  it('lets a free seat ring before it answers and greets the caller', async () => {
+  it('lets a free seat ring before answering and greeting the caller', async () => {
     const bench = new Bench();
     await bench.do(queued);
     assert.is(await bench.do(offered, 2900), 'offer c-1 rtp, INVITE c-1, 180');
@@ -319,13 +319,13 @@ spec('a call at work', (it) => {
     );
   });
 
-  it('goes on hearing the keys of who waits while it rings at a seat', async () => {
+  it("keeps detecting the caller's DTMF while a seat rings", async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     assert.is(await bench.do(offered, 100), 'offer c-1 rtp, INVITE c-1, alone');
   });
 
-  it('makes the offer again to a line that was heard before it answered, which may speak something else now', async () => {
+  it('repeats the offer for a leg that sent early media, because its codec may have changed', async () => {
     const bench = new Bench();
     bench.call.apply({ kind: 'dialled', target: { kind: 'trunk', trunkIds: ['main'], number: '2' } });
     await bench.clock.advance(0);
@@ -337,21 +337,21 @@ spec('a call at work', (it) => {
     );
   });
 
-  it('rings anew at who was dialled when its process died, who may still be busy with the ring before', async () => {
+  it('rings a dialled target again after adoption and allows for its stale INVITE', async () => {
     const before = new Bench();
     before.call.apply({ kind: 'dialled', target: { kind: 'trunk', trunkIds: ['main'], number: '2' } });
     const bench = new Bench();
-    bench.call.goOn(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
+    bench.call.resume(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
     await bench.do({ kind: 'callerBack', isAnswered: false });
     assert.equal([bench.said.at(-1), bench.oldInviteUntilMs], ['INVITE c-2', 6000]);
     const queue = new Bench();
-    queue.call.goOn({ state: queue.call.state, effects: [] });
+    queue.call.resume({ state: queue.call.state, effects: [] });
     await queue.do(queued);
     await queue.do(offered);
-    assert.is(queue.oldInviteUntilMs, -Infinity, 'the queue has other seats');
+    assert.is(queue.oldInviteUntilMs, -Infinity, 'a queue call has other seats');
   });
 
-  it('plays its music again to who speaks another codec now', async () => {
+  it('restarts music on hold when the caller changes codec', async () => {
     const bench = new Bench('m=audio 4000 RTP/AVP 8');
     bench.ours = 'm=audio 5000 RTP/AVP 8';
     await bench.do(queued, 10_000);
@@ -359,14 +359,14 @@ spec('a call at work', (it) => {
     bench.answer = 'm=audio 5000 RTP/AVP 8';
     await bench.call.renew('c-0', 'm=audio 4002 RTP/AVP 8', bench.ours);
     await bench.clock.advance(0);
-    assert.is(bench.said.join(', '), 'renew', 'to another place it goes on');
+    assert.is(bench.said.join(', '), 'renew', 'playback continues when only the port changes');
     bench.answer = 'm=audio 5000 RTP/AVP 0';
     await bench.call.renew('c-0', 'm=audio 4002 RTP/AVP 0', bench.ours);
     await bench.clock.advance(0);
     assert.is(bench.said.join(', '), 'renew, renew, play c-0 hold.wav');
   });
 
-  it('asks who offers anew just when he has answered to do so again, once both hear each other', async () => {
+  it('defers a re-INVITE until the answered leg is bridged', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered, 10);
@@ -385,7 +385,7 @@ spec('a call at work', (it) => {
     assert.is(await bench.do({ kind: 'emergencyUndone' }, 1000), '180');
   });
 
-  it('has its media before ordinary calls have theirs from the moment that it is an emergency', async () => {
+  it('gives its rtpengine commands priority once it becomes an emergency', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered);
@@ -394,29 +394,29 @@ spec('a call at work', (it) => {
     assert.equal(bench.urgent, [false, true]);
   });
 
-  it('refuses a caller whom the relay cannot answer', async () => {
+  it('rejects the caller when rtpengine cannot answer', async () => {
     const bench = new Bench();
-    bench.isRelayIll = true;
+    bench.isRelayUnhealthy = true;
     assert.is(await bench.do(queued, 100), 'enqueue, alone, 503, close, closed refused');
   });
 
-  it('answers an emergency that nobody has taken before its network gives it up', async () => {
+  it("answers a waiting emergency before the carrier's ring timeout", async () => {
     const bench = new Bench();
     const emergency = { kind: 'queued', place: { ...place, trigger: 'number 120' } } as const;
     assert.is(await bench.do(emergency, 44_000), 'enqueue, 180');
     assert.match(await bench.do({ kind: 'triggerNoted', triggerId: 't' }, 2000), /^alone, 200, play c-0 /);
   });
 
-  it('answers an emergency as early that has rung at a node which died', async () => {
+  it('counts that timeout from the original INVITE for an adopted emergency', async () => {
     const [before, bench] = [new Bench(), new Bench()];
     await before.do({ kind: 'queued', place: { ...place, trigger: 'number 120' } });
     await bench.clock.advance(30_000);
-    bench.call.goOn(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
+    bench.call.resume(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
     assert.is(await bench.do({ kind: 'callerBack', isAnswered: false }, 14_000), 'enqueue, 180');
     assert.match(await bench.do({ kind: 'triggerNoted', triggerId: 't' }, 2000), /^alone, 200, play c-0 /);
   });
 
-  it('refuses an emergency at once that offers no codec of ours, so that its carrier can offer another', async () => {
+  it('rejects an emergency without a supported codec immediately, so that the carrier can offer another', async () => {
     const bench = new Bench();
     bench.isForeign = true;
     const urgent: CallEvent = { kind: 'queued', place: { ...place, trigger: 'number 120' } };
@@ -424,20 +424,28 @@ spec('a call at work', (it) => {
     assert.is(await bench.do(offered), '488, end c-1, close, closed refused');
   });
 
-  it('sends an emergency to the partner that no seat can take without a relay', async () => {
+  it('sends an emergency to the partner when no seat can take it without rtpengine', async () => {
     const urgent: CallEvent = { kind: 'queued', place: { ...place, trigger: 'number 120' } };
     const ring = async (sdp: string, hasPartner = true): Promise<string> => {
       const bench = new Bench(sdp);
-      Object.assign(bench, { isRelayIll: true, hasPartner });
+      Object.assign(bench, { isRelayUnhealthy: true, hasPartner });
       await bench.do(urgent);
       return bench.do(offered);
     };
-    assert.is(await ring(sealed('k')), 'offer c-1 rtp, sent elsewhere');
-    assert.is(await ring(sealed('k'), false), 'offer c-1 rtp', 'it waits until the relay is back');
-    assert.is(await ring('m=audio 4000 RTP/AVP 8'), 'offer c-1 rtp, INVITE c-1', 'both speak the same');
+    assert.is(await ring(srtpSdp('k')), 'offer c-1 rtp, sent elsewhere');
+    assert.is(
+      await ring(srtpSdp('k'), false),
+      'offer c-1 rtp',
+      'without a partner the call waits for rtpengine',
+    );
+    assert.is(
+      await ring('m=audio 4000 RTP/AVP 8'),
+      'offer c-1 rtp, INVITE c-1',
+      'matching RTP profiles allow direct media',
+    );
   });
 
-  it('does not ring for a seat that was withdrawn while the relay made its offer', async () => {
+  it('does not ring a seat that was withdrawn while rtpengine prepared its offer', async () => {
     const bench = new Bench();
     await bench.do(queued);
     bench.call.apply(offered);
@@ -445,7 +453,7 @@ spec('a call at work', (it) => {
     assert.is(said, 'end c-1, offer c-1 rtp');
   });
 
-  it('lets who calls a closed department hear so to the end', async () => {
+  it('plays the closed announcement to the end before hanging up', async () => {
     const bench = new Bench();
     assert.match(
       await bench.do({ kind: 'departmentClosed' }, 900),
@@ -454,21 +462,21 @@ spec('a call at work', (it) => {
     assert.is(await bench.do({ kind: 'legRinging', legId: 'x' }, 200), 'end c-0, close, closed closed');
   });
 
-  it('stops the farewell when its caller has hung up', async () => {
+  it('stops the closing announcement when the caller hangs up', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     assert.is(await bench.do({ kind: 'waitedTooLong' }), 'play c-0 maxWait.wav');
     assert.is(await bench.do({ kind: 'legEnded', legId: 'c-0' }), 'end c-0, close, closed maxWait');
   });
 
-  it('that meets a fault of ours is ended, and nothing is thrown at who told it', async () => {
+  it('ends the call on an internal error without throwing', async () => {
     const bench = new Bench();
     bench.fault = 'a fault';
     assert.is(await bench.do(queued), 'end c-0, closed internalError, close');
     assert.is(bench.call.state.name, 'ended');
   });
 
-  it('lets two talk on while an emergency seat rings, which gets media of its own until it has the call', async () => {
+  it('keeps both parties connected while an emergency seat rings in a separate session', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered);
@@ -485,8 +493,8 @@ spec('a call at work', (it) => {
     assert.equal(bench.closed, ['m-c-2']);
   });
 
-  it('leaves nothing at the relay of a seat that has declined', async () => {
-    const bench = await talkSealed();
+  it('closes the separate session of a seat that declines', async () => {
+    const bench = await connectWithSrtp();
     const to = { kind: 'queue', place: { ...place, trigger: 'hot key' } } as const;
     await bench.do({ kind: 'transferAsked', legId: 'c-1', isReferred: false, to });
     await bench.do({ kind: 'seatOffered', offerId: 'p', seatId: 's2' }, 100);
@@ -494,88 +502,88 @@ spec('a call at work', (it) => {
     assert.equal(bench.closed, ['m-c-2']);
   });
 
-  it('that has gone to the partner says nothing more, whatever was under way', async () => {
+  it('publishes nothing after the call has been handed off', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered);
-    assert.equal(bench.call.letGo(), ['c-0', 'c-1']);
+    assert.equal(bench.call.handOff(), ['c-0', 'c-1']);
     bench.told.length = 0;
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' }, 100);
     assert.equal(bench.told, []);
   });
 
-  /** A call in which the seat alone encrypts. */
-  async function talkSealed(sdp?: string): Promise<Bench> {
+  /** Connects a call in which the seat uses SRTP. */
+  async function connectWithSrtp(sdp?: string): Promise<Bench> {
     const bench = new Bench(sdp);
     await bench.do(queued, 1000);
     await bench.do(offered);
-    await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: sealed('theirs') });
+    await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: srtpSdp('theirs') });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
     bench.said.length = 0;
     return bench;
   }
 
-  it('gives fresh keys, from a call at the relay of their own, to the party that alone encrypts', async () => {
-    const bench = await talkSealed();
+  it('rekeys the only SRTP party in a new rtpengine session', async () => {
+    const bench = await connectWithSrtp();
     await bench.call.rekey('fresh');
     assert.is(bench.said.join(', '), 'offer c-1 srtp, re-INVITE, join c-1, re-INVITE, close');
     assert.is(bench.call.state.mediaCallId, 'fresh');
-    assert.equal(bench.urgent, [false, true], 'the relay is asked for them before what others have ordered');
+    assert.equal(bench.urgent, [false, true], 'the rekey has priority over other rtpengine commands');
   });
 
-  it('gives fresh keys later when the relay does not answer', async () => {
-    const bench = await talkSealed();
-    bench.isRelayIll = true;
+  it('retries a rekey when rtpengine does not respond', async () => {
+    const bench = await connectWithSrtp();
+    bench.isRelayUnhealthy = true;
     await bench.call.rekey('fresh');
     assert.is(bench.call.state.mediaCallId, 'm');
-    bench.isRelayIll = false;
+    bench.isRelayUnhealthy = false;
     await bench.clock.advance(2000);
     assert.not.ok(['m', 'fresh'].includes(bench.call.state.mediaCallId));
   });
 
-  it('gives fresh keys to both when the relay has one of its own with each', async () => {
-    const bench = await talkSealed(sealed('his'));
-    bench.ours = sealed('ours');
+  it('rekeys both parties when rtpengine has a separate key with each', async () => {
+    const bench = await connectWithSrtp(srtpSdp('his'));
+    bench.ours = srtpSdp('ours');
     await bench.call.rekey('fresh');
     const [first, second] = ['offer alone, re-INVITE, answer alone', 'offer c-1 srtp, re-INVITE, join c-1'];
     assert.is(bench.said.join(', '), `${first}, ${second}, close`);
     assert.equal([bench.call.state.mediaCallId, bench.closed], ['fresh', ['m']]);
   });
 
-  it("leaves two alone who have each other's key", async () => {
-    const bench = await talkSealed(sealed('his'));
-    bench.ours = sealed('theirs==|2^31');
+  it("does not rekey parties that use each other's keys", async () => {
+    const bench = await connectWithSrtp(srtpSdp('his'));
+    bench.ours = srtpSdp('theirs==|2^31');
     await bench.call.rekey('fresh');
     assert.equal(bench.said, []);
   });
 
-  it('gives fresh keys to who is on hold when both are to be heard again', async () => {
-    const bench = await talkSealed();
+  it('defers the rekey of a held call until it is resumed', async () => {
+    const bench = await connectWithSrtp();
     const held = { kind: 'legRenegotiated', legId: 'c-1', sdp: 'm=audio 4000 RTP/SAVP 8' } as const;
     await bench.do({ ...held, isHold: true }, 10);
     bench.said.length = 0;
     await bench.call.rekey('fresh');
     assert.equal(bench.said, []);
-    assert.is(bench.call.state.miscountedId, 'm', 'whoever goes on with the call knows that they are due');
+    assert.is(bench.call.state.rekeyDueMediaCallId, 'm', 'the pending rekey is recorded for a takeover');
     assert.is(await bench.do({ ...held, isHold: false }, 100), 'stop c-0');
     await bench.clock.advance(100);
     assert.is(bench.call.state.mediaCallId, 'fresh');
   });
 
-  it("tells who has another's key of a new one, and nothing else", async () => {
-    const bench = await talkSealed(sealed('his'));
-    bench.ours = sealed('his');
-    bench.offer = sealed('his');
+  it('sends the peer a re-INVITE only when the passed-through SRTP key changes', async () => {
+    const bench = await connectWithSrtp(srtpSdp('his'));
+    bench.ours = srtpSdp('his');
+    bench.offer = srtpSdp('his');
     await bench.call.renew('c-0', 'm=audio 5000 RTP/SAVP 8', '');
     assert.is(bench.said.join(', '), 'renew');
-    bench.offer = sealed('another');
+    bench.offer = srtpSdp('another');
     await bench.call.renew('c-0', 'm=audio 6000 RTP/SAVP 8', '');
     assert.is(bench.said.slice(1).join(', '), 'renew, re-INVITE');
   });
 
-  it('gives both other media when the one cannot take the new key of the other', async () => {
-    const bench = await talkSealed(sealed('his'));
-    Object.assign(bench, { ours: sealed('his'), offer: sealed('another'), busy: 'c-1' });
+  it('rebuilds the media when the peer does not accept the new key', async () => {
+    const bench = await connectWithSrtp(srtpSdp('his'));
+    Object.assign(bench, { ours: srtpSdp('his'), offer: srtpSdp('another'), busy: 'c-1' });
     assert.is(await bench.call.renew('c-0', 'm=audio 5000 RTP/SAVP 8', ''), 'answer');
     assert.is(bench.call.state.mediaCallId, 'm');
     bench.busy = undefined;
@@ -583,7 +591,7 @@ spec('a call at work', (it) => {
     assert.is(bench.call.state.mediaCallId, 'new');
   });
 
-  it('offers a seat the media that the call has by now, when the relay has lost what it was offered', async () => {
+  it('offers an answering seat the current session when rtpengine has lost the original one', async () => {
     const bench = new Bench();
     await bench.do(queued);
     await bench.do(offered, 10);
@@ -593,10 +601,10 @@ spec('a call at work', (it) => {
     assert.is(said, 'offer c-1 rtp, re-INVITE, join c-1, 200, close');
   });
 
-  it('is not offered to one seat after the other at once while the relay hangs', async () => {
+  it('pauses before trying the next seat while rtpengine is hung', async () => {
     const bench = new Bench();
     await bench.do(queued, 1000);
-    bench.isRelayIll = true;
+    bench.isRelayUnhealthy = true;
     await bench.do(offered, 400);
     assert.equal(Object.keys(bench.call.state.ringing), ['c-1']);
     await bench.clock.advance(200);
@@ -604,7 +612,7 @@ spec('a call at work', (it) => {
   });
 
   for (const isAnswered of [false, true])
-    it(`gives new media to a caller whom ${isAnswered ? 'an answer' : 'an offer'} has put at another port of a relay that forgot him`, async () => {
+    it(`rebuilds the media when ${isAnswered ? 'an answer' : 'an offer'} recreated the caller on another port after an rtpengine restart`, async () => {
       const bench = new Bench();
       bench.ours = bench.answer = 'm=audio 30000 RTP/AVP 8';
       await bench.do(queued, 1000);
@@ -616,26 +624,26 @@ spec('a call at work', (it) => {
       assert.is(bench.call.state.mediaCallId, 'new');
     });
 
-  it('lets both be heard at a relay that remembers who was silenced', async () => {
-    const bench = await talkSealed();
+  it('unblocks both legs after rtpengine has restored an old media block', async () => {
+    const bench = await connectWithSrtp();
     const held = { kind: 'legRenegotiated', legId: 'c-1', sdp: 'x' } as const;
     await bench.do({ ...held, isHold: true }, 10);
     await bench.do({ ...held, isHold: false }, 10);
     bench.said.length = 0;
-    bench.call.playAgain();
+    bench.call.restorePlayback();
     await bench.clock.advance(10);
     assert.is(bench.said.join(', '), 'unblock c-0 c-1');
   });
 
-  it('keeps what it has when fresh keys cannot be had', async () => {
-    const bench = await talkSealed();
-    bench.isRelayIll = true;
+  it('keeps the existing session when a rekey fails', async () => {
+    const bench = await connectWithSrtp();
+    bench.isRelayUnhealthy = true;
     await bench.call.rekey('fresh');
     assert.is(bench.call.state.mediaCallId, 'm');
     assert.is(bench.said.at(-1), 'close');
   });
 
-  it('whose caller is heard and reached no more does not wait for ever', async () => {
+  it('gives up on a waiting caller who is unreachable and sends no media', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.isPhoneAway = true;
@@ -643,17 +651,17 @@ spec('a call at work', (it) => {
     bench.said.length = 0;
     await bench.clock.advance(100_000);
     assert.is(bench.said.join(', '), 'lost c-0, close');
-    assert.equal(bench.closed, ['new'], 'what he was offered in vain');
+    assert.equal(bench.closed, ['new'], 'the unused new session is closed');
   });
 
-  it('whose caller has hung up unnoticed is over when he is asked', async () => {
+  it('ends the call when a re-INVITE shows that the caller has hung up', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.isGhost = true;
     assert.match(await bench.do({ kind: 'mediaLost' }, 1000), /closed abandoned/);
   });
 
-  it('that was answered without the relay tells the caller of it when somebody takes him', async () => {
+  it('sends a re-INVITE on bridging to a caller who was answered without rtpengine', async () => {
     const bench = new Bench();
     bench.call.answeredWithoutRelay();
     await bench.do({ kind: 'queued', place: { ...place, trigger: 'number' } });
@@ -667,25 +675,25 @@ spec('a call at work', (it) => {
     assert.is(bench.call.state.name, 'talking');
   });
 
-  it('asks nobody again who is in another call by now', async () => {
-    const bench = await talkSealed();
+  it('stops retrying a re-INVITE for a leg that has moved to another call', async () => {
+    const bench = await connectWithSrtp();
     bench.isPhoneAway = true;
-    void bench.call.tellPlace('c-1');
+    void bench.call.refreshContact('c-1');
     await bench.do({ kind: 'legGiven', legId: 'c-1' }, 100);
     bench.isPhoneAway = false;
     await bench.clock.advance(10_000);
     assert.not.match(bench.said.join(', '), /re-INVITE/);
   });
 
-  it('that is over ends nothing else when somebody who hears of it meets a fault', async () => {
+  it('contains an error that a close listener throws', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
     bench.isEndRefused = true;
     assert.match(await bench.do({ kind: 'legEnded', legId: 'c-0' }, 1000), /closed abandoned/);
   });
 
-  it('asks a phone again whose connection has died, until it has a new one', async () => {
-    const bench = await talkSealed();
+  it('retries a rekey until the phone has reconnected', async () => {
+    const bench = await connectWithSrtp();
     bench.isPhoneAway = true;
     await bench.call.rekey('fresh');
     await bench.clock.advance(30_000);
@@ -698,8 +706,8 @@ spec('a call at work', (it) => {
     assert.is(bench.said.length, length);
   });
 
-  it('leaves the call its media when the other party takes his new place only at the second time', async () => {
-    const bench = await talkSealed();
+  it('keeps the new session when the peer accepts its re-INVITE only on a retry', async () => {
+    const bench = await connectWithSrtp();
     bench.busy = 'c-0';
     const done = bench.call.rekey('fresh');
     await bench.clock.advance(5000);
@@ -711,8 +719,8 @@ spec('a call at work', (it) => {
     assert.equal(bench.closed, ['m']);
   });
 
-  it('leaves nothing at the relay when the call ends while fresh keys are made', async () => {
-    const bench = await talkSealed();
+  it('closes both sessions when the call ends during a rekey', async () => {
+    const bench = await connectWithSrtp();
     const done = bench.call.rekey('fresh');
     for (let turn = 0; turn < 3; turn += 1) await Promise.resolve();
     bench.call.apply({ kind: 'legEnded', legId: 'c-0' });

@@ -3,12 +3,12 @@ import {
   nextCallState,
   openCall,
 } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { CallRecords } from '../../../../../appliance/call-control/cdr/cdr-writer.js';
-import { moveTimes } from '../../../../../appliance/call-control/calls/model/clock-offset.js';
+import { CdrWriter } from '../../../../../appliance/call-control/cdr/cdr-writer.js';
+import { shiftTimestamps } from '../../../../../appliance/call-control/calls/model/clock-offset.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { FakeCallRecords } from '../../../../support/fakes/fake-call-records.js';
+import { FakeCdrs } from '../../../../support/fakes/fake-call-records.js';
 import { assert, spec } from '../../../../support/spec.js';
-import type { CallbackNote } from '../../../../../appliance/call-control/cdr/call-observer.js';
+import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/call-observer.js';
 
 const URGENT = {
   departmentId: 'emergency',
@@ -19,14 +19,14 @@ const URGENT = {
 };
 const REASON = { key: 'route.number', ruleId: '120', values: { number: '120' } };
 
-/** @param people who sits at which seat */
+/** @param people Agent IDs, keyed by seat ID. */
 function bench(people: Readonly<Record<string, string>> = {}) {
   const clock = new FakeClock();
-  const store = new FakeCallRecords('a', clock);
-  const records = new CallRecords({
+  const store = new FakeCdrs('a', clock);
+  const records = new CdrWriter({
     records: store,
     generation: () => 1,
-    callTakerOf: (seatId) => people[seatId],
+    agentOf: (seatId) => people[seatId],
     nextId: () => 't1',
   });
   let state: CallState = openCall(
@@ -53,14 +53,14 @@ function bench(people: Readonly<Record<string, string>> = {}) {
   };
   const setClock = (byMs: number): void => {
     clock.jumpWall(byMs);
-    state = moveTimes(state, byMs);
+    state = shiftTimestamps(state, byMs);
     records.onState(state);
   };
   return { clock, store, records, apply, setClock };
 }
 
-spec('the record of a call during which the clock is set', (it) => {
-  it('says how long he has waited and talked', async () => {
+spec('CDR across a clock step', (it) => {
+  it('has the correct waiting and talk times', async () => {
     const { clock, store, records, apply, setClock } = bench();
     apply({ kind: 'queued', place: URGENT }, { kind: 'seatOffered', offerId: 'o', seatId: 's1' });
     setClock(5 * 3_600_000);
@@ -79,8 +79,8 @@ spec('the record of a call during which the clock is set', (it) => {
   });
 });
 
-spec('the record of a call that was sent on', (it) => {
-  it('names with each answer who has given it, and nobody at a phone where nobody is logged in', async () => {
+spec('CDR of a transferred call', (it) => {
+  it('names the agent with each answer, and none for a seat without a login', async () => {
     const { store, apply } = bench({ s1: '1001' });
     apply(
       { kind: 'queued', place: URGENT },
@@ -89,23 +89,23 @@ spec('the record of a call that was sent on', (it) => {
       { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
       { kind: 'joined', legId: 'c-1' },
     );
-    assert.is((await store.findCall('c'))?.call.callTaker, '1001');
+    assert.is((await store.findCall('c'))?.call.agent, '1001');
     apply(
       { kind: 'transferAsked', legId: 'c-1', isReferred: true, to: { kind: 'seat', seatId: 'ward' } },
       { kind: 'legAnswered', legId: 'c-2', sdp: '' },
       { kind: 'joined', legId: 'c-2' },
     );
     const { call, steps = [] } = (await store.findCall('c')) ?? {};
-    assert.equal([call?.seat, call?.callTaker], ['ward', null]);
+    assert.equal([call?.seat, call?.agent], ['ward', null]);
     const answers = steps.filter(({ kind }) => kind === 'answered').map(({ detail }) => detail);
-    assert.equal(answers, [{ seat: 's1', callTaker: '1001' }, { seat: 'ward' }]);
+    assert.equal(answers, [{ seat: 's1', agent: '1001' }, { seat: 'ward' }]);
   });
 });
 
-spec('the record of a place of a callback', (it) => {
-  it('ends although the store has it from before a power cut, after which generations begin anew', async () => {
+spec('callback record', (it) => {
+  it('is closed although the stored record predates a power failure that reset the generations', async () => {
     const { store, records } = bench();
-    const place: CallbackNote = {
+    const place: CallbackUpdate = {
       entryId: 'e',
       callId: 'c',
       department: 'fever',
@@ -126,8 +126,8 @@ spec('the record of a place of a callback', (it) => {
   });
 });
 
-spec('the record of an emergency', (it) => {
-  it('has the number that made it one, and is that of an ordinary call when it is undone after the answer', async () => {
+spec('CDR of an emergency', (it) => {
+  it('records the triggering number and becomes ordinary when undone after the answer', async () => {
     const { store, records, apply } = bench();
     const triggerId = records.onTrigger(
       'c',
@@ -152,13 +152,13 @@ spec('the record of an emergency', (it) => {
     assert.ok(trigger?.undoneWallMs !== null);
   });
 
-  it('says so although the caller gives up before anybody has answered', async () => {
+  it('stays marked as an emergency when the caller abandons', async () => {
     const { store, apply } = bench();
     apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
     assert.is((await store.findCall('c'))?.call.isEmergency, true);
   });
 
-  it('is closed by who goes on when the node has died between the end of the call and that of its record', async () => {
+  it('is closed by the partner when the node fails between the end of the call and of its CDR', async () => {
     const ended = bench().apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
     const partner = bench();
     partner.records.onClosed(ended, 'abandoned', undefined);

@@ -1,15 +1,15 @@
-import type { CallRecord, PastTrigger } from '../../../../../cluster/store/cdr/cdr-read-port.js';
-import { RoutingBook } from '../../../../../appliance/call-control/config/routing-config.js';
+import type { Cdr, PastTrigger } from '../../../../../cluster/store/cdr/cdr-read-port.js';
+import { VersionedRouting } from '../../../../../appliance/call-control/config/routing-config.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { checkRoutingChange } from '../../../../../firmware-config/validate/check-routing-change.js';
 import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { invalidDocument } from '../../../../../firmware-config/validate/problems.js';
+import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
 import type { Routing } from '../../../../../firmware-config/schema/routing.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeConfigurationDocuments } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 import {
   activatesInsteadOf,
@@ -21,7 +21,7 @@ import {
 const site = parseSite(exampleSite());
 const { telephony, routing: given } = parseExampleCalls(site, true);
 
-/** The main line leads elsewhere. */
+/** Returns the routing with the main number sent to another department. */
 function changed(departmentId = 'complaints'): object {
   const numbers = given.numbers.map((rule) => (rule.id === 'main-line' ? { ...rule, departmentId } : rule));
   return { ...given, numbers };
@@ -29,18 +29,17 @@ function changed(departmentId = 'complaints'): object {
 
 class Bench {
   readonly clock = new FakeClock();
-  readonly documents: FakeConfigurationDocuments;
+  readonly documents: FakeConfigVersions;
   readonly seen: string[] = [];
-  readonly book: RoutingBook;
+  readonly book: VersionedRouting;
   kept: unknown;
-  calls: readonly Pick<CallRecord, 'callId' | 'direction' | 'dialled' | 'caller' | 'openedWallMs'>[] | Error =
-    [];
+  calls: readonly Pick<Cdr, 'callId' | 'direction' | 'dialled' | 'caller' | 'openedWallMs'>[] | Error = [];
   triggers: readonly PastTrigger[] = [];
 
-  constructor(documents = new FakeConfigurationDocuments(), kept?: unknown) {
+  constructor(documents = new FakeConfigVersions(), kept?: unknown) {
     this.documents = documents;
     this.kept = kept;
-    this.book = new RoutingBook({
+    this.book = new VersionedRouting({
       given,
       documents,
       clock: this.clock,
@@ -57,7 +56,7 @@ class Bench {
           if (this.calls instanceof Error) return Promise.reject(this.calls);
           const { before, limit } = filter;
           const from = this.calls.findIndex(({ callId }) => callId === before?.callId) + 1;
-          return Promise.resolve(this.calls.slice(from, from + limit) as CallRecord[]);
+          return Promise.resolve(this.calls.slice(from, from + limit) as Cdr[]);
         },
         findTriggers: ({ before, limit }) => {
           const from = this.triggers.findIndex(({ triggerId }) => triggerId === before?.triggerId) + 1;
@@ -65,9 +64,9 @@ class Bench {
         },
       },
       check: (document) => Promise.resolve().then(() => checkRoutingChange(document, telephony, site)),
-      checkFit: (routing) => {
+      checkCompatible: (routing) => {
         const problems = checkTelephony(telephony, { routing, site });
-        if (problems.length > 0) throw invalidDocument('routing', problems);
+        if (problems.length > 0) throw invalidConfig('routing', problems);
       },
       acceptTogether: () => Promise.resolve(false),
       onRouting: (routing) => this.seen.push(mainLineOf(routing)),
@@ -79,97 +78,97 @@ function mainLineOf({ numbers }: Routing): string {
   return numbers.find(({ id }) => id === 'main-line')?.departmentId ?? '';
 }
 
-spec('versions of documents in memory', (it) => {
-  it('are kept as the store keeps them', async () => {
-    await keepsVersions(new FakeConfigurationDocuments());
-    await keepsTheFirst(new FakeConfigurationDocuments());
-    await changesPieceByPiece(new FakeConfigurationDocuments());
-    await activatesInsteadOf(new FakeConfigurationDocuments());
+spec('in-memory document store', (it) => {
+  it('keeps versions in the same way as the real store', async () => {
+    await keepsVersions(new FakeConfigVersions());
+    await keepsTheFirst(new FakeConfigVersions());
+    await changesPieceByPiece(new FakeConfigVersions());
+    await activatesInsteadOf(new FakeConfigVersions());
   });
 });
 
-spec('the routing of a node', (it) => {
-  it('is the one that it was set up with, which becomes the first version', async () => {
+spec('routing configuration', (it) => {
+  it('uses the initial setup and stores it as the first version', async () => {
     const bench = new Bench();
     assert.is(mainLineOf(await bench.book.open()), 'reception');
-    await bench.book.look();
-    await bench.book.look();
+    await bench.book.poll();
+    await bench.book.poll();
     assert.is(bench.book.status().version, 1);
     assert.equal(bench.seen, []);
   });
 
-  it('follows what is activated, also by the other node, and back', async () => {
-    const [one, documents] = [new Bench(), new FakeConfigurationDocuments()];
+  it('follows activations and rollbacks from either node', async () => {
+    const [one, documents] = [new Bench(), new FakeConfigVersions()];
     const [a, b] = [new Bench(documents), new Bench(documents)];
-    await a.book.look();
+    await a.book.poll();
     const { version } = await a.book.propose(changed(), 'wang');
-    await b.book.look();
+    await b.book.poll();
     assert.equal(b.seen, []);
     await a.book.activate(version, 'wang');
-    await b.book.look();
+    await b.book.poll();
     assert.equal([a.seen, b.seen], [['complaints'], ['complaints']]);
     await b.book.rollBack('li');
-    await a.book.look();
+    await a.book.poll();
     assert.equal([a.seen.at(-1), b.seen.at(-1)], ['reception', 'reception']);
     await assertRejects(one.book.rollBack('li'), /no routing document/);
   });
 
-  it('is not changed over a version that somebody has activated at the other node a moment ago', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('rejects an activation when the other node has just activated a different version', async () => {
+    const documents = new FakeConfigVersions();
     const [a, b] = [new Bench(documents), new Bench(documents)];
-    await a.book.look();
-    await b.book.look();
+    await a.book.poll();
+    await b.book.poll();
     const first = await a.book.propose(changed(), 'wang');
     const second = await b.book.propose(changed('appointments'), 'li');
     await a.book.activate(first.version, 'wang', 1);
-    assert.is(b.book.status().version, 1, 'b has not looked since');
+    assert.is(b.book.status().version, 1, 'b has not polled since');
     await assertRejects(b.book.activate(second.version, 'li', 1), /somebody else has changed "routing"/);
     assert.is((await documents.findActive('routing'))?.version, first.version);
     assert.ok((await b.book.activate(second.version, 'li', first.version)).isActive);
   });
 
-  it('refuses a document with the path of what is wrong, and routes as before', async () => {
+  it('rejects an invalid document with the path of the error and keeps the current routing', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const wrong = { ...given, otherwise: { departmentId: 'nowhere', priority: 0, skills: [] } };
     await assertRejects(bench.book.propose(wrong, 'li'), /otherwise\.departmentId.*"nowhere"/s);
     await assertRejects(bench.book.propose('text', 'li'), /routing/);
     assert.is((await bench.book.versions()).length, 1);
   });
 
-  it('refuses what is active in the store and does not fit this node, and says so', async () => {
+  it('rejects and reports an active version that is incompatible with this node', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const { version } = await bench.documents.add(
       'routing',
       JSON.stringify({ ...given, numbers: [] }),
       'old release',
     );
     await bench.documents.activate('routing', version, 'old release');
-    await bench.book.look();
+    await bench.book.poll();
     assert.equal(bench.seen, []);
     assert.equal([bench.book.status().version, bench.book.status().refused?.version], [1, 2]);
     await bench.documents.rollBack('routing', 'li');
-    await bench.book.look();
+    await bench.book.poll();
     assert.is(bench.book.status().refused, null);
   });
 
-  it('is the last accepted one at a start without any store', async () => {
+  it('starts from the last accepted version when the store is unavailable', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const { version } = await bench.book.propose(changed(), 'wang');
     await bench.book.activate(version, 'wang');
-    const away = new FakeConfigurationDocuments();
+    const away = new FakeConfigVersions();
     away.isAway = true;
     const next = new Bench(away, bench.kept);
     assert.is(mainLineOf(await next.book.open()), 'complaints');
-    await next.book.look();
+    await next.book.poll();
     assert.equal([next.book.status().version, next.book.status().isFollowing], [version, false]);
   });
 
-  it('does not go back with a store that has just started and does not know the newest yet', async () => {
+  it('does not revert to an older version from a lagging replica', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const old = await bench.documents.findActive('routing');
     const { version } = await bench.book.propose(changed(), 'wang');
     await bench.book.activate(version, 'wang');
@@ -178,7 +177,7 @@ spec('the routing of a node', (it) => {
     next.documents.copy = old;
     for (const hasLeader of [false, true]) {
       next.documents.hasLeader = hasLeader;
-      await next.book.look();
+      await next.book.poll();
       assert.equal(
         [next.book.status().version, next.seen],
         [version, []],
@@ -189,27 +188,27 @@ spec('the routing of a node', (it) => {
     assert.is((next.kept as { readonly version: number }).version, version);
   });
 
-  it('is the one that the store had when there is no file, also without a leader', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it("uses the replica's version when there is no local file, even without a leader", async () => {
+    const documents = new FakeConfigVersions();
     const other = new Bench(documents);
-    await other.book.look();
+    await other.book.poll();
     await other.book.activate((await other.book.propose(changed(), 'wang')).version, 'wang');
     documents.hasLeader = false;
     const bench = new Bench(documents);
-    await bench.book.look();
+    await bench.book.poll();
     assert.equal(bench.seen, ['complaints']);
   });
 
-  it('is the one of the set-up when the file cannot be believed', async () => {
+  it('falls back to the initial setup when the local file is invalid', async () => {
     for (const kept of [new RangeError('not signed'), { version: 3, json: '{', acceptedWallMs: 1 }]) {
       const bench = new Bench(undefined, kept);
       assert.is(mainLineOf(await bench.book.open()), 'reception');
     }
   });
 
-  it('is tried on calls of the past, inbound ones', async () => {
+  it('dry-runs a version against past inbound calls', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const { version } = await bench.book.propose(changed(), 'wang');
     const openedWallMs = bench.clock.wallMs();
     const call = { direction: 'inbound', dialled: '01065129000', caller: '13800138000', openedWallMs };
@@ -226,9 +225,9 @@ spec('the routing of a node', (it) => {
     assert.equal(bench.seen, []);
   });
 
-  it('is tried on all calls of thirty days, page by page, and says how far it is', async () => {
+  it('dry-runs thirty days of calls page by page and reports progress', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const { version } = await bench.book.propose(changed(), 'wang');
     const nowMs = bench.clock.wallMs();
     const call = { direction: 'inbound', dialled: '01065129000', caller: '13800138000' };
@@ -247,9 +246,9 @@ spec('the routing of a node', (it) => {
     assert.equal(bench.book.dryRun?.report.moves, [{ from: 'reception', to: 'complaints', calls: 1200 }]);
   });
 
-  it('is tried on the keys and words of thirty days as well', async () => {
+  it('dry-runs thirty days of DTMF and keyword triggers too', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const words = given.words.map((rule) => ({
       ...rule,
       words: rule.words.filter((word) => word !== '胸痛'),
@@ -279,9 +278,9 @@ spec('the routing of a node', (it) => {
     assert.equal(triggers?.emergenciesLost, ['c0', 'c1', 'c2']);
   });
 
-  it('is tried anew by whoever starts another trial; without a store the trial says why it has failed', async () => {
+  it('replaces a dry run when another starts, and reports a store failure', async () => {
     const bench = new Bench();
-    await bench.book.look();
+    await bench.book.poll();
     const { version } = await bench.book.propose(changed(), 'wang');
     bench.calls = new Error('the store is away');
     await bench.book.startDryRun(version, 'wang');

@@ -1,16 +1,16 @@
-import { PeopleBook } from '../../../../../appliance/call-control/config/staff-config.js';
+import { StaffConfig } from '../../../../../appliance/call-control/config/staff-config.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
-import { checkPeopleChange } from '../../../../../firmware-config/validate/check-staff-change.js';
+import { checkStaffChange } from '../../../../../firmware-config/validate/check-staff-change.js';
 import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { peopleOf, revisionOf, type PeopleChange } from '../../../../../firmware-config/derive/staff.js';
-import { invalidDocument } from '../../../../../firmware-config/validate/problems.js';
-import { sealDocument } from '../../../../../firmware-config/load/sealed-config.js';
+import { peopleOf, revisionOf, type StaffChange } from '../../../../../firmware-config/derive/staff.js';
+import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
+import { sealConfig } from '../../../../../firmware-config/load/sealed-config.js';
 import type { Telephony } from '../../../../../firmware-config/schema/telephony.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeConfigurationDocuments } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 
 const site = parseSite(exampleSite());
@@ -19,37 +19,37 @@ const { telephony: given, routing } = parseExampleCalls(site);
 class Node {
   kept: unknown;
   readonly told: Telephony[] = [];
-  readonly book: PeopleBook;
+  readonly book: StaffConfig;
 
-  constructor(documents: FakeConfigurationDocuments, kept?: unknown) {
+  constructor(documents: FakeConfigVersions, kept?: unknown) {
     this.kept = kept;
-    this.book = new PeopleBook({
+    this.book = new StaffConfig({
       given,
       documents,
       clock: new FakeClock(),
       log: openLog({ name: 'test', destination: { write: () => true } }),
       file: { read: async () => this.kept, write: async (value) => void (this.kept = value) },
-      check: async (people) => checkPeopleChange(people, given, { routing, site }),
-      checkFit: (telephony) => {
+      check: async (people) => checkStaffChange(people, given, { routing, site }),
+      checkCompatible: (telephony) => {
         const problems = checkTelephony(telephony, { routing, site });
-        if (problems.length > 0) throw invalidDocument('people', problems);
+        if (problems.length > 0) throw invalidConfig('people', problems);
       },
       acceptTogether: () => Promise.resolve(false),
-      onPeople: (telephony) => this.told.push(telephony),
+      onStaff: (telephony) => this.told.push(telephony),
     });
   }
 }
 
-const wang = given.callTakers[0];
-const putWang = (changes: object): PeopleChange => {
+const wang = given.agents[0];
+const putWang = (changes: object): StaffChange => {
   const { id = '', name = '', departments = [], skills = [], language = 'zh' } = wang ?? {};
-  const callTaker = { id, name, departments, skills, language };
-  return { kind: 'putCallTaker', callTaker: { ...callTaker, ...changes } };
+  const agent = { id, name, departments, skills, language };
+  return { kind: 'putAgent', agent: { ...agent, ...changes } };
 };
 
-spec('people who are changed while the site runs', (it) => {
-  it('count on both nodes, without a restart, and after one without a store', async () => {
-    const documents = new FakeConfigurationDocuments();
+spec('staff configuration', (it) => {
+  it('applies a change on both nodes without a restart, and after a restart without the store', async () => {
+    const documents = new FakeConfigVersions();
     const [a, b] = [new Node(documents), new Node(documents)];
     await a.book.open();
     await b.book.open();
@@ -58,22 +58,22 @@ spec('people who are changed while the site runs', (it) => {
       node.book.start();
       node.book.stop();
       await node.book.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
-      const [first] = node.told.at(-1)?.callTakers ?? [];
-      assert.equal([first?.name, first?.pinHash], ['王芳芳', wang?.pinHash], 'the PIN stays');
+      const [first] = node.told.at(-1)?.agents ?? [];
+      assert.equal([first?.name, first?.pinHash], ['王芳芳', wang?.pinHash], 'the PIN is kept');
     }
     documents.isAway = true;
     const again = new Node(documents, b.kept);
-    assert.is((await again.book.open()).callTakers[0]?.name, '王芳芳');
+    assert.is((await again.book.open()).agents[0]?.name, '王芳芳');
   });
 
-  it('are refused with the field that is wrong, and nothing has changed then', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('rejects an invalid change, names the field and changes nothing', async () => {
+    const documents = new FakeConfigVersions();
     const { book, told } = new Node(documents);
     await book.open();
-    const wrong: readonly (readonly [PeopleChange, RegExp])[] = [
-      [putWang({ departments: ['nowhere'] }), /callTakers\[0\]\.departments\[0\]: there is no department/],
-      [putWang({ id: '2001' }), /callTakers\[12\]\.pinHash/],
-      [putWang({ name: '' }), /callTakers\[0\]\.name/],
+    const wrong: readonly (readonly [StaffChange, RegExp])[] = [
+      [putWang({ departments: ['nowhere'] }), /agents\[0\]\.departments\[0\]: there is no department/],
+      [putWang({ id: '2001' }), /agents\[12\]\.pinHash/],
+      [putWang({ name: '' }), /agents\[0\]\.name/],
     ];
     for (const [change, said] of wrong) await assertRejects(book.change(change, 'li.na'), said);
     for (const { id } of given.seats.slice(0, 3))
@@ -86,38 +86,35 @@ spec('people who are changed while the site runs', (it) => {
     assert.is(told.at(-1)?.seats.filter(({ takesEmergencies }) => takesEmergencies).length, 1);
   });
 
-  it('have an account of the panel without regard to capitals, and no two have the same', async () => {
-    const { book } = new Node(new FakeConfigurationDocuments());
+  it('treats panel accounts as case-insensitive and unique', async () => {
+    const { book } = new Node(new FakeConfigVersions());
     await book.open();
     await book.change(putWang({ account: 'Li.Na' }), 'li.na');
-    assert.is(book.telephony.callTakers[0]?.account, 'li.na');
-    const second = { id: given.callTakers[1]?.id ?? '', account: 'LI.NA' };
-    await assertRejects(
-      book.change(putWang(second), 'li.na'),
-      /callTakers\[1\]\.account: "li\.na" is that of/,
-    );
+    assert.is(book.telephony.agents[0]?.account, 'li.na');
+    const second = { id: given.agents[1]?.id ?? '', account: 'LI.NA' };
+    await assertRejects(book.change(putWang(second), 'li.na'), /agents\[1\]\.account: "li\.na" is that of/);
   });
 
-  it('are refused with what is wrong with somebody whom an older release has let in', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('rejects a change while an entry that an older release allowed is invalid', async () => {
+    const documents = new FakeConfigVersions();
     const { book } = new Node(documents);
     await book.open();
-    const callTakers = given.callTakers.map((one, index) => (index === 1 ? { ...one, name: '' } : one));
-    const old = JSON.stringify({ seal: 'of before', document: { ...peopleOf(given), callTakers } });
+    const agents = given.agents.map((one, index) => (index === 1 ? { ...one, name: '' } : one));
+    const old = JSON.stringify({ seal: 'of before', document: { ...peopleOf(given), agents } });
     await documents.change('people', () => old, 'li.na');
-    await assertRejects(book.change(putWang({ name: '王芳芳' }), 'li.na'), /callTakers\[1\]\.name/);
+    await assertRejects(book.change(putWang({ name: '王芳芳' }), 'li.na'), /agents\[1\]\.name/);
     assert.is((await documents.findActive('people'))?.json, old);
   });
 
-  it('are not changed over a change that was not seen', async () => {
-    const { book } = new Node(new FakeConfigurationDocuments());
+  it('rejects a change that is based on a stale revision', async () => {
+    const { book } = new Node(new FakeConfigVersions());
     await book.open();
-    const [before] = book.telephony.callTakers;
+    const [before] = book.telephony.agents;
     const seen = before === undefined ? '' : revisionOf(before);
     await book.change({ ...putWang({ name: '王芳芳' }), seen }, 'li.na');
     const late = { ...putWang({ skills: ['english'] }), seen };
     await assertRejects(book.change(late, 'zhang'), /somebody else has changed "1001"/);
-    assert.is(book.telephony.callTakers[0]?.name, '王芳芳');
+    assert.is(book.telephony.agents[0]?.name, '王芳芳');
     const [seat] = peopleOf(book.telephony).seats;
     if (seat === undefined) throw new TypeError('no seat');
     const wider = { ...seat, skills: ['english'] };
@@ -126,17 +123,17 @@ spec('people who are changed while the site runs', (it) => {
       book.change({ kind: 'putSeat', seat, seen: revisionOf(seat) }, 'li'),
       /somebody else/,
     );
-    await assertRejects(book.change({ kind: 'removeCallTaker', id: '1001', seen }, 'li'), /somebody else/);
+    await assertRejects(book.change({ kind: 'removeAgent', id: '1001', seen }, 'li'), /somebody else/);
   });
 
-  it('are changed at a seat that was added since, too', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('accepts a change to a seat that was added to the setup later', async () => {
+    const documents = new FakeConfigVersions();
     const { book } = new Node(documents);
     await book.open();
     const [first, ...others] = peopleOf(given).seats;
     if (first === undefined) throw new TypeError('no seat');
-    // As it was kept before the phone was there.
-    const before = sealDocument('people', { ...peopleOf(given), seats: others });
+    // The document as it was stored before the seat was added.
+    const before = sealConfig('people', { ...peopleOf(given), seats: others });
     await documents.change('people', () => before, 'li.na');
     const seat = { ...first, skills: ['english'] };
     const change = { kind: 'putSeat' as const, seat, seen: revisionOf(first) };
@@ -144,10 +141,10 @@ spec('people who are changed while the site runs', (it) => {
     assert.equal(peopleOf(book.telephony).seats[0]?.skills, ['english']);
   });
 
-  it('leave, and are not there any more', async () => {
-    const { book } = new Node(new FakeConfigurationDocuments());
+  it('removes an agent', async () => {
+    const { book } = new Node(new FakeConfigVersions());
     await book.open();
-    await book.change({ kind: 'removeCallTaker', id: wang?.id ?? '' }, 'li.na');
-    assert.is(book.telephony.callTakers.length, given.callTakers.length - 1);
+    await book.change({ kind: 'removeAgent', id: wang?.id ?? '' }, 'li.na');
+    assert.is(book.telephony.agents.length, given.agents.length - 1);
   });
 });

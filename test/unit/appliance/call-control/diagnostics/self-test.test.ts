@@ -8,11 +8,11 @@ const STARTED = 'its call control has just started';
 
 class Bench {
   readonly clock = new FakeClock();
-  /** What the partner reads of it, in order. */
+  /** The results published to live state, in order. */
   readonly told: unknown[] = [];
   readonly logged: string[] = [];
   readonly open = new Set<TonePartyPort>();
-  isEngineThere = true;
+  isEngineConnected = true;
   hasCopies = true;
   isRelayThere = true;
   isHeard = true;
@@ -23,7 +23,7 @@ class Bench {
       node: 'a',
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
-      isEngineThere: () => this.isEngineThere,
+      isEngineConnected: () => this.isEngineConnected,
       hasCopies: () => this.hasCopies,
       media: {
         offerInside: () =>
@@ -34,7 +34,7 @@ class Bench {
       openParty: () => {
         const party: TonePartyPort = {
           sdp: 'tone',
-          speakTo: () => undefined,
+          sendToneTo: () => undefined,
           hears: () => this.isHeard,
           close: () => this.open.delete(party),
         };
@@ -51,8 +51,8 @@ class Bench {
   }
 }
 
-spec('the call of a node to itself', (it) => {
-  it('waits until the relay has been told of the calls of the partner', async () => {
+spec('self-test', (it) => {
+  it("waits until rtpengine has replicas of the partner's calls", async () => {
     const bench = new Bench();
     bench.hasCopies = false;
     void bench.test.start();
@@ -63,7 +63,7 @@ spec('the call of a node to itself', (it) => {
     assert.is(bench.told.at(-1), null);
   });
 
-  it('warns nobody of a partner that starts some seconds later, and once of one that stays behind', async () => {
+  it('does not warn about a partner that starts a few seconds later, and warns once about one that stays behind', async () => {
     const [late, behind] = [new Bench(), new Bench()];
     for (const bench of [late, behind]) {
       bench.hasCopies = false;
@@ -78,7 +78,7 @@ spec('the call of a node to itself', (it) => {
     assert.equal([late, behind].map(levelsOf), [['info'], ['info', 'warn']]);
   });
 
-  it('passes when both parties hear each other, and is made again', async () => {
+  it('passes when both endpoints hear each other, and repeats periodically', async () => {
     const bench = new Bench();
     void bench.test.start();
     await bench.clock.advance(59_000);
@@ -93,14 +93,14 @@ spec('the call of a node to itself', (it) => {
     assert.is(bench.open.size, 0);
   });
 
-  it('says what is missing, and is made again until nothing is', async () => {
+  it('reports each fault and retries until it passes', async () => {
     const bench = new Bench();
-    bench.isEngineThere = false;
+    bench.isEngineConnected = false;
     bench.isRelayThere = false;
     bench.isHeard = false;
     void bench.test.start();
     await bench.clock.advance(3500);
-    bench.isEngineThere = true;
+    bench.isEngineConnected = true;
     await bench.clock.advance(3000);
     bench.isRelayThere = true;
     await bench.clock.advance(6000);
@@ -116,7 +116,7 @@ spec('the call of a node to itself', (it) => {
     assert.is(bench.open.size, 0);
   });
 
-  it('ends with its process', async () => {
+  it('publishes nothing after it is stopped', async () => {
     const bench = new Bench();
     bench.isHeard = false;
     void bench.test.start();

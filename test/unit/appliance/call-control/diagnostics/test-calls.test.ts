@@ -17,13 +17,13 @@ const telephony = { ...calm, testCallsEverySeconds: 300 };
 const [trunk] = telephony.trunks;
 const OF_RANGE = { departmentId: 'emergency', priority: 0, skills: [] };
 
-/** The far end of a test of the partner's. */
+/** The far end of a test call that the partner makes. */
 class Bench {
   readonly clock = new FakeClock();
   readonly said: string[] = [];
   hasParty = true;
   isHeard = false;
-  /** He hangs up while the relay forgets the test. */
+  /** Whether the caller hangs up while the test's media is being closed. */
   isHasty = false;
   rules = routing;
   readonly tests: TestCalls;
@@ -32,7 +32,7 @@ class Bench {
     const say = (text: string): void => void this.said.push(text);
     const party: TonePartyPort = {
       sdp: 'tone',
-      speakTo: () => undefined,
+      sendToneTo: () => undefined,
       hears: () => this.isHeard,
       close: () => undefined,
     };
@@ -64,17 +64,17 @@ class Bench {
       credentialsOf: () => undefined,
       nextCallId: () => 'n',
       newMediaCallId: () => 'm',
-      tellPartner: (message) => {
+      sendToPartner: (message) => {
         say(message.kind === 'testReturn' ? message.state : message.kind);
       },
-      onStranger: (_incoming, _peer, isAnswered) => {
+      onUnknownCaller: (_incoming, _peer, isAnswered) => {
         say(`stranger, ${isAnswered ? 'answered' : 'not answered'}`);
       },
     });
     this.tests.onNotice({ testId: 't', number: NUMBER, callerId: trunk?.callerId ?? '', forMs: 5000 });
   }
 
-  /** @returns whether it is taken for the test */
+  /** @returns Whether the call is claimed as the test call. */
   comesBack(claimedNumber = '01065129000'): boolean {
     const call = {
       callId: 'c',
@@ -98,8 +98,8 @@ class Bench {
   }
 }
 
-spec('what comes back of a test call', (it) => {
-  it('is answered once, and told to who has dialled it', async () => {
+spec('a returning test call', (it) => {
+  it('is answered once and reported to the dialling node', async () => {
     const bench = new Bench();
     bench.isHeard = true;
     assert.equal([bench.comesBack(), bench.comesBack()], [true, false]);
@@ -108,27 +108,27 @@ spec('what comes back of a test call', (it) => {
     assert.is(await bench.take(100), 'end');
   });
 
-  it('is served as the emergency that it is when nothing of ours is heard and nobody hangs up', async () => {
+  it('is served as a real emergency when our tone is not heard and the caller stays on the line', async () => {
     const bench = new Bench();
     assert.ok(bench.comesBack());
     assert.is(await bench.take(4500), 'returned, 200, stranger, answered');
   });
 
-  it('is nobody any more when he hangs up before he is served', async () => {
+  it('is dropped when the caller hangs up before being served', async () => {
     const bench = new Bench();
     bench.isHasty = true;
     assert.ok(bench.comesBack());
     assert.is(await bench.take(4500), 'returned, 200');
   });
 
-  it('is served without an answer of ours when there is nothing to answer it with', async () => {
+  it('is routed unanswered when no tone endpoint can be opened', async () => {
     const bench = new Bench();
     bench.hasParty = false;
     assert.ok(bench.comesBack());
     assert.is(await bench.take(0), 'stranger, not answered');
   });
 
-  it('is nobody else: another caller, or the same one when the test is over', () => {
+  it('is not confused with another caller, or with the same number after the test', () => {
     const bench = new Bench();
     assert.not.ok(bench.comesBack('13800138000'));
     assert.not.ok(bench.comesBack('anonymous'));
@@ -138,7 +138,7 @@ spec('what comes back of a test call', (it) => {
 });
 
 spec('the list of test calls', (it) => {
-  it('has no range of emergency numbers, of which nobody could dial the beginning', () => {
+  it('omits emergency prefix rules, which cannot be dialled', () => {
     const bench = new Bench();
     const numbersOf = (): readonly string[] => bench.tests.list().map(({ number }) => number);
     const before = numbersOf();
@@ -147,7 +147,7 @@ spec('the list of test calls', (it) => {
     assert.equal(numbersOf(), before);
   });
 
-  it('says when nobody makes them any more', async () => {
+  it('marks tests as overdue when they are no longer made', async () => {
     const bench = new Bench();
     const isOverdue = (): boolean => bench.tests.list().some((test) => test.isOverdue);
     const everyMs = telephony.testCallsEverySeconds * 1000;

@@ -7,7 +7,7 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const LOOK_MS = 10_000;
 
-/** A node whose relay and partner say what the test wants. */
+/** A node with a scripted rtpengine and partner. */
 class Bench {
   readonly clock = new FakeClock();
   sessions: RelaySessions = { own: [], copies: [] };
@@ -17,7 +17,7 @@ class Bench {
   readonly writtenDown: string[] = [];
   readonly told: PartnerMessage[] = [];
   strangers = 0;
-  /** Until then calls are on their way here. */
+  /** Resolves when all adopted calls have resumed. */
   settled: Promise<unknown> = Promise.resolve();
   readonly partner = {
     isSynced: true,
@@ -38,7 +38,7 @@ class Bench {
         openCalls: this.open,
         sessions: () => Promise.resolve(this.sessions),
         findLost: () => Promise.resolve(),
-        writeDown: (mediaCallId) => {
+        persistCall: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
           return Promise.resolve();
         },
@@ -53,12 +53,12 @@ class Bench {
       },
       relayRecords: {
         close: () => undefined,
-        tellAgain: (ids) => {
+        renotify: (ids) => {
           this.toldAgain.push(...ids);
           return Promise.resolve(ids.length);
         },
       },
-      endStrangers: () => Promise.resolve(this.strangers),
+      endOrphanedDialogs: () => Promise.resolve(this.strangers),
       settled: () => this.settled,
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
@@ -76,8 +76,8 @@ class Bench {
   }
 }
 
-spec('what is left over', (it) => {
-  it('at the relay is ended when it is there for nobody at two looks in a row', async () => {
+spec('reconciler', (it) => {
+  it('deletes an rtpengine session that is orphaned in two consecutive checks', async () => {
     const bench = new Bench();
     bench.open.add('ours');
     bench.sessions = { own: ['ours', 'zombie', 'just opened'], copies: [] };
@@ -90,14 +90,14 @@ spec('what is left over', (it) => {
     assert.equal(
       bench.told.at(-1),
       { kind: 'copiesWanted', mediaCallIds: ['zombie'] },
-      'it may have been a call of the partner',
+      "the session may have been a replica of a partner's call",
     );
     bench.sessions = { own: ['ours'], copies: [] };
     await bench.look();
     assert.equal(bench.find('relay'), [0, 1]);
   });
 
-  it('is not touched before the calls of the process before go on', async () => {
+  it("changes nothing before the previous process's calls have resumed", async () => {
     const bench = new Bench();
     bench.settled = new Promise(() => undefined);
     bench.sessions = { own: ['adopted soon'], copies: ['of the partner'] };
@@ -106,38 +106,42 @@ spec('what is left over', (it) => {
     assert.equal([bench.closed, bench.told], [[], []]);
   });
 
-  it('of our calls at the partner is ended by it, and what it does not hold it is told of again', async () => {
+  it('reports stale replicas to the partner and republishes calls that it lacks', async () => {
     const bench = new Bench();
     bench.open.add('held').add('not held');
     await bench.look();
     const holds = { kind: 'copies', mediaCallIds: ['held', 'over'] } as const;
     await bench.reconciler.onPartner(holds);
     assert.equal(bench.told.at(-1), { kind: 'copiesOver', mediaCallIds: ['over'] });
-    assert.equal([bench.toldAgain, bench.writtenDown], [['not held'], []], 'it may have missed it');
+    assert.equal(
+      [bench.toldAgain, bench.writtenDown],
+      [['not held'], []],
+      'the partner may have missed the update',
+    );
     await bench.reconciler.onPartner(holds);
     assert.equal([bench.toldAgain, bench.writtenDown], [['not held', 'not held'], ['not held']]);
     assert.equal(bench.find('copies'), [1, 1]);
   });
 
-  it("a relay that has forgotten what went to us is told of it at once, and of nobody else's calls", async () => {
+  it('republishes local calls immediately when the partner requests them, and no others', async () => {
     const bench = new Bench();
     bench.open.add('has come here');
     await bench.reconciler.onPartner({ kind: 'copiesWanted', mediaCallIds: ['has come here', 'over'] });
     assert.equal(bench.toldAgain, ['has come here']);
   });
 
-  it('counts as held when a takeover has made it ours: its own node need not tell of it again', async () => {
+  it('reports a session that a takeover made local as a replica, so that it is not republished', async () => {
     const bench = new Bench();
     bench.open.add('ours');
     bench.sessions = { own: ['ours', 'made ours'], copies: ['copy'] };
     await bench.clock.advance(1000);
     assert.equal(bench.told, [{ kind: 'copies', mediaCallIds: ['copy', 'made ours'] }]);
-    assert.not.ok(bench.reconciler.areCopiesTold);
+    assert.not.ok(bench.reconciler.areReplicasReported);
     await bench.reconciler.onPartner({ kind: 'copiesOver', mediaCallIds: [] });
-    assert.ok(bench.reconciler.areCopiesTold);
+    assert.ok(bench.reconciler.areReplicasReported);
   });
 
-  it('goes back to the partner after a takeover, who is asked for what cannot be read here; nothing of ours is touched', async () => {
+  it("turns the partner's sessions back into replicas after a takeover, requests missing records and leaves local calls alone", async () => {
     const bench = new Bench();
     bench.open.add('ours');
     bench.sessions = { own: ['ours', 'made ours', 'not written down'], copies: [] };
@@ -150,7 +154,7 @@ spec('what is left over', (it) => {
     ]);
   });
 
-  it('is not touched when the partner has just died, whose other address is about to come here', async () => {
+  it("keeps the partner's sessions when it has just failed and its other address is about to arrive", async () => {
     const bench = new Bench();
     bench.sessions = { own: ['comes later'], copies: [] };
     void bench.reconciler.shed();
@@ -160,7 +164,7 @@ spec('what is left over', (it) => {
     assert.equal(bench.closed, []);
   });
 
-  it('is not touched while a planned move brings the other address here', async () => {
+  it("keeps the partner's sessions while a planned move brings the other address here", async () => {
     const bench = new Bench();
     bench.sessions = { own: ['comes later'], copies: [] };
     let settle = (): void => undefined;
@@ -175,14 +179,14 @@ spec('what is left over', (it) => {
     assert.equal(bench.closed, []);
   });
 
-  it('is not waited for by a partner whose node has just come back: it hears at once what the relay has', async () => {
+  it('reports its replicas right after start-up, so that the partner need not wait', async () => {
     const bench = new Bench();
     bench.sessions = { own: [], copies: ['read at the start'] };
     await bench.clock.advance(1000);
     assert.equal(bench.told, [{ kind: 'copies', mediaCallIds: ['read at the start'] }]);
   });
 
-  it('of calls of the partner is ended here when the partner says twice that they are over', async () => {
+  it('deletes a replica when the partner reports twice that its call has ended', async () => {
     const bench = new Bench();
     bench.sessions = { own: ['taken over'], copies: ['zombie', 'alive'] };
     bench.open.add('taken over');
@@ -195,7 +199,7 @@ spec('what is left over', (it) => {
     assert.equal(bench.closed, ['zombie']);
   });
 
-  it('of dialogs is counted, and so are call-takers who are ready without a phone', async () => {
+  it('counts orphaned dialogs and ready agents without a registered phone', async () => {
     const bench = new Bench();
     bench.strangers = 2;
     await bench.look(2);

@@ -4,14 +4,14 @@ import { openCall } from '../../../../../appliance/call-control/calls/model/next
 import type { Holding } from '../../../../../appliance/call-control/replication/address-ownership.js';
 import {
   closeLeftOver,
-  restoreFacts,
-  type Inheritance,
+  restoreLiveState,
+  type RestartRecoveryParts,
 } from '../../../../../appliance/call-control/failover/restart-recovery.js';
 import { openEntry } from '../../../../../appliance/call-control/acd/model/queue-entry.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
-import { OutboxCallRecords } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
-import { FakeLiveFacts } from '../../../../support/fakes/fake-live-facts.js';
+import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
+import { FakeLiveRecords } from '../../../../support/fakes/fake-live-facts.js';
 import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../../../support/spec.js';
 
@@ -24,19 +24,19 @@ const CALL = {
   party: { kind: 'trunk', trunkId: 'main', number: '1' },
 } as const;
 
-spec('calls of the process before, at node a, which had its address in generation 3', (it) => {
+spec('restart recovery on node a, which held its address in generation 3', (it) => {
   /**
-   * @returns ids of those that go on at once, of those that only the partner can speak of, and the addresses whose parties are
-   * looked for
+   * @returns The IDs of the calls to resume, the IDs of the outdated calls, and the addresses whose dialogs are
+   *   adopted.
    */
   async function restored(
     holding: Holding | undefined,
     isTaken = true,
   ): Promise<readonly [string[], string[], string[] | undefined]> {
-    const facts = new FakeLiveFacts();
+    const facts = new FakeLiveRecords();
     if (isTaken) facts.put('takeover', 'a', { generation: 3 });
     facts.put('call', 'c', openCall({ ...CALL, callId: 'c', home: 'a' }, 0));
-    const { calls, outdated, homes } = await restoreFacts({
+    const { calls, outdated, homes } = await restoreLiveState({
       node: 'a',
       facts,
       clock: new FakeClock(),
@@ -60,31 +60,45 @@ spec('calls of the process before, at node a, which had its address in generatio
   }
   const holding = (holder: string, generation: number): Holding => ({ home: 'a', holder, generation });
 
-  it('go on where the address never was at the partner, or nobody says where it is', async () => {
+  it('resumes calls if the address never moved to the partner or its holder is unknown', async () => {
     assert.equal(await restored(holding('a', 3)), [['c'], [], ['a']]);
-    assert.equal(await restored(holding('a', 4)), [['c'], [], ['a']], 'let go, and had by nobody');
+    assert.equal(
+      await restored(holding('a', 4)),
+      [['c'], [], ['a']],
+      'the address was released but held by neither node',
+    );
     assert.equal(await restored(undefined), [['c'], [], undefined]);
   });
 
-  it('are left to what the partner says of them when it has them, or has had them', async () => {
+  it('treats calls as outdated if the partner holds or has held the address', async () => {
     assert.equal(await restored(holding('b', 4)), [[], ['c'], []]);
     assert.equal(await restored(holding('a', 5)), [[], ['c'], []]);
   });
 
-  it('are taken over once more when the process before died while it did that for the first time', async () => {
+  it('repeats the takeover if the previous process crashed during its first one', async () => {
     assert.equal(await restored(holding('a', 2), false), [[], ['c'], []]);
-    assert.equal(await restored(holding('a', 1), false), [['c'], [], ['a']], 'nobody had them before');
+    assert.equal(
+      await restored(holding('a', 1), false),
+      [['c'], [], ['a']],
+      'the address had no previous holder',
+    );
   });
 });
 
-spec('what the process before has left', (it) => {
+spec('closeLeftOver', (it) => {
   const CLOSED = { calls: [], entries: new Map() };
 
-  /** What is closed of it, with the partner there. @param entries places in the queue as the pair has them now */
+  /**
+   * Runs the cleanup with the partner in sync.
+   * @param entries The current queue entries of both nodes.
+   */
   async function close(
     outdated: PastCalls,
     entries: object,
-    { facts, records }: { readonly facts: FakeLiveFacts; readonly records: Inheritance['records'] },
+    {
+      facts,
+      records,
+    }: { readonly facts: FakeLiveRecords; readonly records: RestartRecoveryParts['records'] },
   ): Promise<void> {
     const clock = new FakeClock();
     void closeLeftOver({
@@ -92,7 +106,7 @@ spec('what the process before has left', (it) => {
       records,
       clock,
       adopted: Promise.resolve(),
-      takeover: { untilLeft: () => Promise.resolve() },
+      takeover: { untilHandedOff: () => Promise.resolve() },
       past: Promise.resolve({ ...CLOSED, homes: new Set<string>(), outdated }),
       control: {
         calls: [],
@@ -104,8 +118,8 @@ spec('what the process before has left', (it) => {
     await clock.advance(10_000);
   }
 
-  it('of the queue is forgotten when whoever waited there waits at the partner now', async () => {
-    const facts = new FakeLiveFacts();
+  it('deletes the local queue entry of a caller who now waits on the partner', async () => {
+    const facts = new FakeLiveRecords();
     const place = { callId: 'c', departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0 };
     const left = openEntry({ ...place, mediaNode: 'a' }, 0);
     facts.put('queueEntry', 'c', left);
@@ -118,9 +132,9 @@ spec('what the process before has left', (it) => {
     assert.is((await facts.all('queueEntry')).size, 0);
   });
 
-  it('of records is open here no more when the partner has the call, also for the process after this one', async () => {
-    const open = (outbox: FakeOutbox): OutboxCallRecords =>
-      new OutboxCallRecords({
+  it('releases the CDR of a call that the partner has, also for the next process', async () => {
+    const open = (outbox: FakeOutbox): OutboxCdrs =>
+      new OutboxCdrs({
         outbox,
         node: 'a',
         clock: new FakeClock(),
@@ -131,7 +145,7 @@ spec('what the process before has left', (it) => {
     open(journal).open({ ...call, openedWallMs: 0 });
     const records = open(new FakeOutbox(journal.kept, 1));
     const moved = openCall({ ...CALL, callId: 'c', home: 'a' }, 0);
-    await close({ calls: [moved], entries: new Map() }, {}, { facts: new FakeLiveFacts(), records });
+    await close({ calls: [moved], entries: new Map() }, {}, { facts: new FakeLiveRecords(), records });
     assert.is(records.openCallIds.size, 0);
   });
 });

@@ -6,7 +6,7 @@ import { openEntry } from '../../../../../appliance/call-control/acd/model/queue
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { FakeLiveFacts } from '../../../../support/fakes/fake-live-facts.js';
+import { FakeLiveRecords } from '../../../../support/fakes/fake-live-facts.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const START_WALL_MS = Date.UTC(2026, 11, 17);
@@ -18,19 +18,19 @@ const CALL = {
   dialled: '01065129000',
 } as const;
 
-/** A node a whose parts write down what they are asked. */
+/** Node a, with fakes that record their commands. */
 class Bench {
   readonly clock = new FakeClock();
   readonly said: string[] = [];
-  readonly facts: FakeLiveFacts;
+  readonly facts: FakeLiveRecords;
   readonly takeover: Takeover;
 
-  /** Whether free seats wait for callers who are on their way. */
+  /** Records each hold (true) and release (false) of the free seats. */
   readonly held: boolean[] = [];
 
-  /** How often the engine fails before it has its dialogs. */
+  /** Number of times that the engine's takeover fails before succeeding. */
   failures = 0;
-  /** Why they waited until now. */
+  /** The reasons of the released seat holds. */
   readonly released: string[] = [];
   readonly seats = {
     together: (change: () => void) => {
@@ -42,25 +42,25 @@ class Bench {
   };
 
   readonly partner = { isUp: false, tell: () => undefined };
-  /** Until then the relay has not answered. */
+  /** Resolves when rtpengine responds. */
   relay = Promise.resolve();
-  /** Until then the SIP engine has not said who is on the line. */
+  /** Resolves when the SIP engine reports its dialogs. */
   sip = Promise.resolve();
-  /** Ids of the calls that go on. */
+  /** IDs of the calls to resume. */
   expected: readonly string[] = [];
-  /** Ids of the places in the queue that come with them. */
+  /** IDs of the queue entries that arrive with them. */
   places: readonly string[] = [];
-  /** Calls that are there when all is done. */
+  /** The calls that exist after the takeover. */
   readonly calls: { readonly callId: string; readonly mediaCallId?: string }[] = [];
-  /** By their names at the relay, which is seen to count the packets of all of them wrongly. */
+  /** Media call IDs whose counters were compared; the fake reports all of them as lost. */
   readonly compared: string[] = [];
   readonly rekeyed: string[] = [];
   readonly audit: string[] = [];
-  /** Calls that are let go with an address. */
+  /** The calls that are handed off with an address. */
   left: readonly CallState[] = [];
   readonly calledBack: string[] = [];
 
-  constructor(facts = new FakeLiveFacts(), partnerFacts?: FakeLiveFacts) {
+  constructor(facts = new FakeLiveRecords(), partnerRecords?: FakeLiveRecords) {
     this.facts = facts;
     const note = (what: string, home: string, generation: number): Promise<void> => {
       this.said.push(`${what} ${home} ${String(generation)}`);
@@ -88,16 +88,17 @@ class Bench {
       partner: this.partner,
       seats: this.seats,
       callbacks: {
-        keepLost: ({ callId, home }: CallState) => void this.calledBack.push(`${callId} by ${home}`),
+        requestForLostCall: ({ callId, home }: CallState) =>
+          void this.calledBack.push(`${callId} by ${home}`),
       },
-      transfers: { takeStrays: () => Promise.resolve([]) },
+      transfers: { adoptDetachedLegs: () => Promise.resolve([]) },
     } as unknown as TakeoverOptions['control'];
     this.takeover = new Takeover({
       node: 'a',
       partner: 'b',
       control,
       facts,
-      partnerFacts,
+      partnerRecords,
       clock: this.clock,
       before: Promise.resolve(),
       journal: { audit: ({ action, subject }) => void this.audit.push(`${action} ${subject}`) },
@@ -125,7 +126,7 @@ class Bench {
     });
   }
 
-  /** Told again and again, as it is. */
+  /** Reports the holder several times, as the real poll does. */
   async hold(
     home: string,
     holder: string,
@@ -142,18 +143,18 @@ class Bench {
   }
 }
 
-/** The partner has the call b1, and our relay does not answer. */
+/** Sets up call b1 on the partner and a local rtpengine that does not respond. */
 function withSilentRelay(): Bench {
-  const partner = new FakeLiveFacts();
+  const partner = new FakeLiveRecords();
   const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
   partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', home: 'b', party }, START_WALL_MS));
-  const bench = new Bench(new FakeLiveFacts(), partner);
+  const bench = new Bench(new FakeLiveRecords(), partner);
   bench.relay = new Promise(() => undefined);
   return bench;
 }
 
-spec('calls that move with their address', (it) => {
-  it('are looked at for lost counts before their dialogs are here, and get fresh keys as soon as they are', async () => {
+spec('takeover', (it) => {
+  it('compares SRTP counters before the dialogs arrive and rekeys as soon as they have', async () => {
     const bench = withSilentRelay();
     bench.relay = Promise.resolve();
     bench.sip = bench.clock.sleep(500);
@@ -163,7 +164,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.rekeyed, [CALL.mediaCallId]);
   });
 
-  it('get fresh keys only when the other address is here too, if that comes meanwhile: it may bring their phone', async () => {
+  it('delays the rekey until a second address has arrived, because it may bring the other leg', async () => {
     const bench = withSilentRelay();
     bench.relay = Promise.resolve();
     bench.sip = bench.clock.sleep(200);
@@ -175,7 +176,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.rekeyed, [CALL.mediaCallId]);
   });
 
-  it('get the free seats before those who have called since', async () => {
+  it('holds free seats for the arriving callers', async () => {
     const bench = new Bench();
     bench.takeover.onHolder({ home: 'b', holder: 'a', generation: 2 });
     assert.equal(bench.held, [true]);
@@ -183,7 +184,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.held, [true, false]);
   });
 
-  it('free the seats that waited because the link had broken, once the partner has no address left', async () => {
+  it('releases the hold for a broken link once the partner has no address left', async () => {
     const bench = new Bench();
     await bench.hold('b', 'a', 2);
     assert.equal(bench.released, ['address b']);
@@ -192,7 +193,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.released.slice(1), ['address b', 'link']);
   });
 
-  it('are taken over once in each generation, and let go once', async () => {
+  it('takes over and hands off once per generation', async () => {
     const bench = new Bench();
     assert.is(await bench.hold('b', 'b', 1), 'let go b, engine lets go b 1');
     assert.is(await bench.hold('b', 'a', 2), 'engine takes b 2');
@@ -200,7 +201,7 @@ spec('calls that move with their address', (it) => {
     assert.is(await bench.hold('b', 'a', 4), 'engine takes b 4');
   });
 
-  it('are read when a partner that lives has written down what it did last', async () => {
+  it("waits for a live partner's last writes before reading its calls", async () => {
     const bench = new Bench();
     bench.partner.isUp = true;
     bench.takeover.onHolder({ home: 'b', holder: 'a', generation: 2 });
@@ -210,7 +211,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.said, ['engine takes b 2']);
   });
 
-  it('stay as they are when nobody else has had the address, also for the next process', async () => {
+  it('does nothing if no other node held the address, also after a restart', async () => {
     const bench = new Bench();
     await bench.hold('a', 'a', 1);
     assert.is(await bench.hold('a', 'a', 2), '');
@@ -220,7 +221,7 @@ spec('calls that move with their address', (it) => {
     assert.is(await next.hold('a', 'a', 3), '');
   });
 
-  it('stay as they are when the partner had the address while nobody heard it, and this node has kept it', async () => {
+  it('does nothing if this node kept the address while the partner also claimed it during a partition', async () => {
     const bench = new Bench();
     await bench.hold('a', 'a', 1);
     assert.is(await bench.hold('a', 'a', 3, false, { ownedFrom: 1 }), '');
@@ -228,18 +229,22 @@ spec('calls that move with their address', (it) => {
     assert.is(await bench.hold('a', 'a', 5), 'engine takes a 5');
   });
 
-  it('come here when the partner dies that had taken the address at the same time and kept it', async () => {
+  it('takes over when the partner fails after both had claimed the address and the partner kept it', async () => {
     const bench = new Bench();
     await bench.hold('b', 'a', 1);
     await bench.hold('b', 'b', 1);
     const next = new Bench(bench.facts);
     await next.takeover.restore();
     assert.is(await bench.hold('b', 'a', 2), 'engine takes b 2');
-    assert.is(await next.hold('b', 'a', 2), 'engine takes b 2', 'also at a process that begins meanwhile');
+    assert.is(
+      await next.hold('b', 'a', 2),
+      'engine takes b 2',
+      'also in a process that started in the meantime',
+    );
   });
 
-  it('are where this node left them when the partner had the address and not yet its calls', async () => {
-    const [own, partner] = [new FakeLiveFacts(), new FakeLiveFacts()];
+  it('resumes calls from local live state if the partner held the address without taking them over', async () => {
+    const [own, partner] = [new FakeLiveRecords(), new FakeLiveRecords()];
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
     for (const home of ['a', 'b'])
       own.put('call', home, openCall({ ...CALL, callId: home, home, party }, START_WALL_MS));
@@ -256,16 +261,16 @@ spec('calls that move with their address', (it) => {
     await bench.hold('b', 'b', 3);
     await bench.hold('b', 'a', 4);
     assert.equal(bench.expected, ['b']);
-    assert.equal(bench.places, ['of b, known to b', 'of b, known to a'], 'with who is to be called back');
+    assert.equal(bench.places, ['of b, known to b', 'of b, known to a'], 'callback requests are included');
     partner.put('takeover', 'b', { generation: 5 });
     await bench.hold('b', 'b', 5);
     await bench.hold('b', 'a', 6);
-    assert.equal(bench.expected, [], 'what the partner has ended is not begun again');
+    assert.equal(bench.expected, [], 'calls that the partner has ended are not resumed');
   });
 
-  it('are kept here until the partner says that it goes on with them, for 10 s at most', async () => {
-    const partner = new FakeLiveFacts();
-    const bench = new Bench(new FakeLiveFacts(), partner);
+  it('keeps handed-off calls until the partner confirms the takeover, for at most 10 s', async () => {
+    const partner = new FakeLiveRecords();
+    const bench = new Bench(new FakeLiveRecords(), partner);
     await bench.hold('a', 'a', 1);
     await bench.hold('a', 'b', 2);
     partner.put('takeover', 'a', { generation: 1 });
@@ -280,9 +285,9 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.said.slice(2), ['engine forgets a 4']);
   });
 
-  it('are called back when they came while both had their address, and the partner keeps it', async () => {
-    const partner = new FakeLiveFacts();
-    const bench = new Bench(new FakeLiveFacts(), partner);
+  it('calls back callers who arrived during a partition if the partner keeps the address', async () => {
+    const partner = new FakeLiveRecords();
+    const bench = new Bench(new FakeLiveRecords(), partner);
     await bench.hold('a', 'a', 1);
     await bench.hold('b', 'a', 2);
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
@@ -296,7 +301,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.calledBack, ['since by b']);
   });
 
-  it('do not come here after their address has gone again while the relay was waited for', async () => {
+  it('adopts nothing if the address leaves again while waiting for rtpengine', async () => {
     const bench = withSilentRelay();
     await bench.hold('b', 'a', 2);
     await bench.hold('b', 'b', 3);
@@ -304,7 +309,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.expected, []);
   });
 
-  it('come here all the same when the address has flickered while the relay was waited for', async () => {
+  it('still adopts the calls if the address flaps while waiting for rtpengine', async () => {
     const bench = withSilentRelay();
     await bench.hold('b', 'a', 2);
     await bench.hold('b', 'a', 3);
@@ -312,7 +317,7 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.expected, ['b1']);
   });
 
-  it('have everything that belongs to a takeover when the address has flickered while they were adopted', async () => {
+  it('completes and audits the takeover if the address flaps during adoption', async () => {
     const bench = withSilentRelay();
     bench.relay = Promise.resolve();
     let say = (): void => undefined;
@@ -328,8 +333,8 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.expected, ['b1']);
   });
 
-  it('wait for a replica and an engine that are ill for a moment, and are not lost by it', async () => {
-    const [own, partner] = [new FakeLiveFacts(), new FakeLiveFacts()];
+  it('retries a briefly failing replica and engine without losing calls', async () => {
+    const [own, partner] = [new FakeLiveRecords(), new FakeLiveRecords()];
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
     partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', home: 'b', party }, START_WALL_MS));
     const bench = new Bench(own, partner);
@@ -343,16 +348,16 @@ spec('calls that move with their address', (it) => {
     assert.equal(bench.said, ['engine takes b 2']);
   });
 
-  it('are let go by a process that has found them where the one before left them', async () => {
+  it('hands off calls that a restarted process finds on an address held by the partner', async () => {
     assert.is(await new Bench().hold('a', 'b', 5), 'let go a, engine lets go a 5');
   });
 
-  it('are counted, for people: those that go on and those that are lost, also after a restart', async () => {
-    const partner = new FakeLiveFacts();
+  it('reports the numbers of kept and lost calls, also after a restart', async () => {
+    const partner = new FakeLiveRecords();
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
     for (const callId of ['b1', 'b2'])
       partner.put('call', callId, openCall({ ...CALL, callId, home: 'b', party }, START_WALL_MS));
-    const bench = new Bench(new FakeLiveFacts(), partner);
+    const bench = new Bench(new FakeLiveRecords(), partner);
     bench.calls.push({ callId: 'b1' }, { callId: 'a1' });
     await bench.hold('b', 'a', 2);
     await bench.clock.advance(1000);
@@ -372,10 +377,10 @@ spec('calls that move with their address', (it) => {
     const next = new Bench(bench.facts, partner);
     await next.takeover.restore();
     assert.equal(next.takeover.notes, [note]);
-    assert.equal([bench.audit, next.audit], [['callsTakenOver b'], []], 'it is written down once');
+    assert.equal([bench.audit, next.audit], [['callsTakenOver b'], []], 'the audit entry is written once');
   });
 
-  it('are no takeover when the site is switched on; a planned move is one, and says so', async () => {
+  it('audits a planned move as such, and does not audit the initial start-up', async () => {
     const bench = new Bench();
     await bench.hold('a', 'a', 1);
     await bench.hold('b', 'a', 1);
@@ -387,8 +392,12 @@ spec('calls that move with their address', (it) => {
   });
 });
 
-/** Node b had both addresses, and dies: two colleagues talk, each of whom has called by another one. */
-async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking = true): Promise<string> {
+/** Fails node b while it holds both addresses and two colleagues are connected, each through a different address. */
+async function failWithBothAddresses(
+  comes: readonly string[],
+  apartMs: number,
+  areTalking = true,
+): Promise<string> {
   const clock = new FakeClock();
   const [dead, node] = [new FakeCallNode('b', clock), new FakeCallNode('a', clock)];
   for (const extension of ['8001', '8002']) dead.register(extension);
@@ -400,7 +409,7 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
     ['a', `${callId}-0`],
     ['b', `${callId}-1`],
   ]);
-  /** What the SIP engine has, and nobody has asked for. */
+  /** Dialogs that the SIP engine has and that have not been adopted yet. */
   const orphans = new Set<string>();
   const done = (): Promise<void> => Promise.resolve();
   const takeover = new Takeover({
@@ -408,7 +417,7 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
     partner: 'b',
     control: node.control,
     facts: node.facts,
-    partnerFacts: dead.facts,
+    partnerRecords: dead.facts,
     clock,
     before: done(),
     journal: { audit: () => undefined },
@@ -441,18 +450,18 @@ async function dieWithBoth(comes: readonly string[], apartMs: number, areTalking
   return [...node.control.calls.map(({ name }) => name), ...node.said].join(', ');
 }
 
-spec('a call with a party at each address', (it) => {
-  it('goes on when both addresses come at once, in whichever order', async () => {
-    assert.is(await dieWithBoth(['a', 'b'], 0), 'talking');
-    assert.is(await dieWithBoth(['b', 'a'], 0), 'talking');
-    assert.is(await dieWithBoth(['a', 'b'], 100), 'talking');
+spec('takeover of a call with a leg on each address', (it) => {
+  it('resumes the call when both addresses arrive, in either order', async () => {
+    assert.is(await failWithBothAddresses(['a', 'b'], 0), 'talking');
+    assert.is(await failWithBothAddresses(['b', 'a'], 0), 'talking');
+    assert.is(await failWithBothAddresses(['a', 'b'], 100), 'talking');
   });
 
-  it('is over when both have hung up long ago', async () => {
-    assert.match(await dieWithBoth(['a', 'b'], 0, false), /^(?!talking)/);
+  it('ends the call when both parties have already hung up', async () => {
+    assert.match(await failWithBothAddresses(['a', 'b'], 0, false), /^(?!talking)/);
   });
 
-  it('is over when the other address does not come', async () => {
-    assert.match(await dieWithBoth(['a'], 0), /end b1-0/);
+  it('ends the call when the other address does not arrive', async () => {
+    assert.match(await failWithBothAddresses(['a'], 0), /end b1-0/);
   });
 });

@@ -12,7 +12,7 @@ const CARRIER = '10.77.0.20';
 
 type Caller = Pick<IncomingCall, 'source' | 'listeningPort' | 'dialled' | 'user'>;
 
-/** Over a connection from a port that says nothing. */
+/** Describes a caller with an ephemeral source port. */
 function over(protocol: string, more: Partial<Caller> = {}): Caller {
   const source = { address: CARRIER, port: 41_234, protocol };
   return { source, listeningPort: 5060, dialled: '01065129000', user: undefined, ...more };
@@ -23,8 +23,8 @@ function trunkOf(call: Caller, ...trunks: readonly TelephonyTrunk[]): string | u
   return peer?.kind === 'trunk' ? peer.trunk.id : peer?.kind;
 }
 
-spec('who is calling', (it) => {
-  it('is a seat by its password, a trunk by its address, and otherwise nobody', () => {
+spec('caller identification', (it) => {
+  it('identifies a seat by its authenticated user, a trunk by its address, and rejects other sources', () => {
     assert.is(trunkOf(over('udp', { user: '8001' }), main), 'seat');
     assert.is(trunkOf(over('udp'), main), 'main');
     const source = { address: '10.77.0.21', port: 5060, protocol: 'udp' };
@@ -32,25 +32,29 @@ spec('who is calling', (it) => {
     assert.is(trunkOf(over('udp', { source: { ...source, address: '::1' } }), main), undefined);
   });
 
-  it('is nobody who only says what a carrier would say', () => {
+  it("rejects an unknown source that imitates a carrier's headers", () => {
     const registering = { ...main, kind: 'registering', user: 'ward' } as const;
     const source = { address: '10.77.0.21', port: 5060, protocol: 'tcp' };
     assert.is(trunkOf(over('tcp', { source, dialled: 'ward', listeningPort: 5060 }), registering), undefined);
   });
 
-  it('is the trunk that listens where the carrier says, over connections from any port', () => {
+  it('picks the trunk by its declared listening port on a connection', () => {
     const both = [main, backup].map((trunk) => ({ ...trunk, transport: 'tcp' as const }));
     assert.is(trunkOf(over('tcp', { listeningPort: 5070 }), ...both), 'backup');
     assert.is(trunkOf(over('tcp', { listeningPort: 5060 }), ...both), 'main');
-    assert.is(trunkOf(over('tcp', { listeningPort: 9 }), ...both), 'main', 'the first when nothing fits');
+    assert.is(
+      trunkOf(over('tcp', { listeningPort: 9 }), ...both),
+      'main',
+      'the first trunk is used when none matches',
+    );
   });
 
-  it('is the trunk from whose port a datagram comes, whatever it says', () => {
+  it('picks the trunk by the source port on UDP, ignoring the declared port', () => {
     const source = { address: CARRIER, port: 5070, protocol: 'udp' };
     assert.is(trunkOf(over('udp', { source, listeningPort: 5060 }), main, backup), 'backup');
   });
 
-  it('is the trunk of that transport, and before all the one whose registered Contact is called', () => {
+  it('picks the trunk by transport, but first by the registered Contact that is called', () => {
     const secure = { ...backup, port: 5060, transport: 'tls' } as const;
     assert.is(trunkOf(over('tls'), main, secure), 'backup');
     assert.is(trunkOf(over('udp'), main, secure), 'main');

@@ -1,14 +1,14 @@
-import { LoadWatch } from '../../../../../appliance/call-control/inbound/overload-control.js';
+import { OverloadControl } from '../../../../../appliance/call-control/inbound/overload-control.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const LOOK_MS = 50;
 
 /**
- * A process that does one thing after the other: what came during one look is done before the next. A call costs 20 ms
- * when it comes and 20 ms a second later, when it is answered; one that is sent elsewhere 1 ms.
+ * Simulates a single-threaded process that finishes the work of each tick before the next. A call costs 20 ms on
+ * arrival and 20 ms a second later when it is answered; a rejected call costs 1 ms.
  */
-function serve(watch: LoadWatch, callsPerSecond: number, seconds: number, isTakenElsewhere = true) {
+function serve(watch: OverloadControl, callsPerSecond: number, seconds: number, isTakenElsewhere = true) {
   let [nowMs, passedMs, come, taken, refused, worstMs] = [0, LOOK_MS, 0, 0, 0, 0];
   const answersAtMs: number[] = [];
   while (nowMs < seconds * 1000) {
@@ -29,43 +29,43 @@ function serve(watch: LoadWatch, callsPerSecond: number, seconds: number, isTake
   return { taken, refused, worstMs };
 }
 
-spec('the load of call control', (it) => {
-  const after = (...lateMs: readonly number[]): LoadWatch => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
+spec('overload control', (it) => {
+  const after = (...lateMs: readonly number[]): OverloadControl => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
     for (const one of lateMs) watch.note(one);
     return watch;
   };
 
-  it('is too much when timers are late again and again, not for one pause', () => {
+  it('detects sustained timer lag but ignores a single pause', () => {
     assert.not.ok(after(400, ...Array.from({ length: 100 }, () => 0)).isOverloaded);
     assert.not.ok(after(...Array.from({ length: 100 }, () => 90)).isOverloaded);
     assert.ok(after(...Array.from({ length: 20 }, () => 300)).isOverloaded);
   });
 
-  it('costs nobody his call as long as all can be served', () => {
-    assert.is(serve(new LoadWatch(new FakeClock(), () => 0), 20, 60).refused, 0);
+  it('rejects no calls while all can be served', () => {
+    assert.is(serve(new OverloadControl(new FakeClock(), () => 0), 20, 60).refused, 0);
   });
 
-  it('of three times what can be served leaves most of what can, in time', () => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
+  it('serves most of its capacity without delay at three times the load', () => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
     serve(watch, 75, 20);
     const { taken, worstMs } = serve(watch, 75, 60);
-    // 40 ms a call: 25 a second, and a millisecond for each that is sent elsewhere.
+    // Capacity is 25 calls per second at 40 ms each, less 1 ms per rejected call.
     assert.ok(taken > 60 * 15, `taken: ${String(taken)}`);
-    assert.ok(worstMs < 500, `late: ${String(worstMs)} ms`);
+    assert.ok(worstMs < 500, `lag: ${String(worstMs)} ms`);
   });
 
-  it('is kept as low when nobody else takes calls: emergencies would wait as long as all others', () => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
+  it('limits the rate even when no other node takes calls, so that emergencies are not delayed', () => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
     serve(watch, 75, 20, false);
     const { taken, worstMs } = serve(watch, 75, 60, false);
     assert.ok(taken > 60 * 15, `taken: ${String(taken)}`);
-    assert.ok(worstMs < 500, `late: ${String(worstMs)} ms`);
+    assert.ok(worstMs < 500, `lag: ${String(worstMs)} ms`);
   });
 
-  it('takes most of what it bore before soon after a flood has been served', () => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
-    /** @returns how many of 40 a second were taken */
+  it('recovers most of its previous rate soon after a flood', () => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
+    /** @returns How many calls were accepted at 40 per second. */
     const serveLate = (seconds: number, lateMs: number): number => {
       let taken = 0;
       for (let look = 0; look < seconds * 20; look += 1) {
@@ -82,43 +82,43 @@ spec('the load of call control', (it) => {
     assert.ok(takenAtFirst < 10 && taken > 20, `taken: ${String(takenAtFirst)}, then ${String(taken)}`);
   });
 
-  it('is too much when the media relay is late, whose orders each call waits for', async () => {
+  it('detects a slow rtpengine, which every call waits for', async () => {
     const clock = new FakeClock();
-    const watch = new LoadWatch(clock, () => 400);
+    const watch = new OverloadControl(clock, () => 400);
     watch.start();
     await clock.advance(2000);
     assert.ok(watch.isOverloaded);
     watch.stop();
   });
 
-  it('is told by the calls themselves when many have come in one turn', () => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
+  it("uses the calls' own delay when many arrive in one event-loop turn", () => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
     const taken = Array.from({ length: 20 }, (_, index) => watch.takeCall(300 + index * 100, true));
     assert.ok(taken[0] && !taken[19], JSON.stringify(taken));
   });
 
-  it('costs nobody his call who has waited for the end of one pause', () => {
+  it('rejects no call that waited through a single pause', () => {
     const pauses = { restart: after(), 'timer first': after(3000), 'calls first': after() };
     for (const [name, watch] of Object.entries(pauses)) {
-      assert.ok(watch.takeCall(3000, true), `${name}: alone he is served here at once`);
+      assert.ok(watch.takeCall(3000, true), `${name}: a single late call is accepted`);
       for (const waitedMs of [2500, 2000, 1500]) assert.ok(watch.takeCall(waitedMs, false), name);
       if (name === 'calls first') watch.note(3000);
       for (let look = 0; look < 40; look += 1) {
-        if (look % 8 === 0) assert.ok(watch.takeCall(0, true), `${name}: who comes after it`);
+        if (look % 8 === 0) assert.ok(watch.takeCall(0, true), `${name}: later calls are accepted`);
         watch.note(0);
       }
     }
   });
 
-  it('is forgotten when nobody had to be sent elsewhere for a while', () => {
-    const watch = new LoadWatch(new FakeClock(), () => 0);
+  it('lifts the limit after a period without rejections', () => {
+    const watch = new OverloadControl(new FakeClock(), () => 0);
     serve(watch, 75, 20);
     assert.ok(watch.isOverloaded);
     serve(watch, 3, 20);
     assert.not.ok(watch.isOverloaded);
   });
 
-  it('leaves a hospital as many calls as it has in a pause of the whole process', () => {
+  it("still accepts a hospital's normal call rate while the whole process is slow", () => {
     const watch = after(...Array.from({ length: 40 }, () => 1000));
     assert.ok(watch.isOverloaded);
     let taken = 0;
@@ -129,9 +129,9 @@ spec('the load of call control', (it) => {
     assert.is(taken, 40);
   });
 
-  it('is none on a clock that is never late', async () => {
+  it('reports no overload when timers are never late', async () => {
     const clock = new FakeClock();
-    const watch = new LoadWatch(clock, () => 0);
+    const watch = new OverloadControl(clock, () => 0);
     watch.start();
     await clock.advance(10_000);
     assert.not.ok(watch.isOverloaded);

@@ -1,7 +1,7 @@
 import {
-  answerOfNobody,
+  placeholderAnswer,
   answerSameMedia,
-  asTalk,
+  withSendRecv,
   codecOf,
   completeAnswer,
   isHold,
@@ -10,7 +10,7 @@ import {
   withAgreedCodec,
   withOneCodec,
 } from '../../../../../appliance/call-control/media/sdp.js';
-import { readKeyPress } from '../../../../../appliance/call-control/media/dtmf-listener.js';
+import { parseDtmfEvent } from '../../../../../appliance/call-control/media/dtmf-listener.js';
 import { readStatistics } from '../../../../../appliance/call-control/media/read-statistics.js';
 import { isOperatingError } from '../../../../../cluster/base/errors.js';
 import { seededRng } from '../../../../../cluster/base/rng.js';
@@ -27,16 +27,16 @@ const AUDIO = [
   'a=fmtp:96 useinbandfec=1',
 ];
 
-spec('session descriptions', (it) => {
-  it('are cut down to the codec that we like best, and its keys', () => {
+spec('SDP helpers', (it) => {
+  it('reduce an offer to the preferred codec and its telephone events', () => {
     const cut = withOneCodec(sdp(...AUDIO));
     assert.match(cut, /^m=audio 4000 RTP\/AVP 8 101$/m);
     assert.not.match(cut, /opus|useinbandfec/);
     assert.match(cut, /^a=fmtp:101 0-15$/m);
-    assert.is(withOneCodec(cut), cut, 'the same again gives the same');
+    assert.is(withOneCodec(cut), cut, 'the reduction is idempotent');
   });
 
-  it('have the codec that was agreed on: what we have answered, or what the party has answered first', () => {
+  it("select the agreed codec: the one we answered with, or the first in the party's answer", () => {
     const offered = sdp(...AUDIO);
     assert.is(codecOf(offered), 'G722');
     assert.is(codecOf(withAgreedCodec(offered, withOneCodec(offered))), 'PCMA');
@@ -46,7 +46,7 @@ spec('session descriptions', (it) => {
     assert.is(withAgreedCodec(offered, sdp('m=audio 4000 RTP/AVP 18')), offered);
   });
 
-  it('tell whether a party would decrypt what comes now with the key that it knows', () => {
+  it('detect whether a party can still decrypt with the key that it has', () => {
     const keys = (...lines: string[]): string => sdp('m=audio 4000 RTP/SAVP 8', ...lines);
     const [one, two] = [
       'a=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:',
@@ -58,7 +58,7 @@ spec('session descriptions', (it) => {
     assert.ok(isSameKey(sdp(...AUDIO), sdp(...AUDIO), sdp(...AUDIO)), 'nobody encrypts');
   });
 
-  it('without a codec of ours are refused, with what was offered', () => {
+  it('reject an offer without a supported codec and name what was offered', () => {
     for (const text of [
       sdp('m=audio 4000 RTP/AVP 18', 'a=rtpmap:18 G729/8000'),
       sdp('m=video 4000 RTP/AVP 0'),
@@ -73,7 +73,7 @@ spec('session descriptions', (it) => {
     }
   });
 
-  it('lose the suites that encrypt nothing', () => {
+  it('drop NULL cipher suites', () => {
     const offer = sdp(
       'm=audio 4000 RTP/SAVP 8',
       'a=crypto:1 NULL_HMAC_SHA1_80 inline:x',
@@ -84,13 +84,13 @@ spec('session descriptions', (it) => {
     ]);
   });
 
-  it('lose keys that are offered beside plain RTP', () => {
+  it('drop crypto lines offered with plain RTP', () => {
     const crypto = 'a=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:y';
     assert.not.match(withOneCodec(sdp('m=audio 4000 RTP/AVP 8', crypto)), /a=crypto/);
     assert.match(withOneCodec(sdp('m=audio 4000 RTP/SAVP 8', crypto)), /a=crypto/);
   });
 
-  it('that change nothing but the direction are answered as before', () => {
+  it('answer a direction-only change with the existing media', () => {
     const phone = (...lines: string[]): string => sdp('m=audio 4000 RTP/AVP 0 101', ...lines);
     const KEYS = 'a=rtpmap:101 telephone-event/8000';
     const ours = sdp('m=audio 30000 RTP/AVP 8 0 9 96 101', 'a=rtpmap:96 opus/48000/2', KEYS, 'a=sendrecv');
@@ -104,12 +104,14 @@ spec('session descriptions', (it) => {
     assert.match(back ?? '', /^o=- 1 3 IN/m);
   });
 
-  it('are given to the relay as of somebody who talks', () => {
-    assert.equal(asTalk(sdp(...AUDIO, 'a=sendonly')).match(/^a=(send|recv|inactive).*$/gm), ['a=sendrecv']);
-    assert.match(asTalk('a=inactive\na=ssrc:1\n'), /^a=sendrecv$/m);
+  it('rewrite the direction to sendrecv for rtpengine', () => {
+    assert.equal(withSendRecv(sdp(...AUDIO, 'a=sendonly')).match(/^a=(send|recv|inactive).*$/gm), [
+      'a=sendrecv',
+    ]);
+    assert.match(withSendRecv('a=inactive\na=ssrc:1\n'), /^a=sendrecv$/m);
   });
 
-  it('that change anything else are not', () => {
+  it('do not answer locally when more than the direction changes', () => {
     const ours = sdp('m=audio 30000 RTP/AVP 8 0');
     const before = sdp('m=audio 4000 RTP/AVP 0');
     for (const offer of [
@@ -123,7 +125,7 @@ spec('session descriptions', (it) => {
       assert.is(answerSameMedia(ours, before, offer), undefined, offer);
   });
 
-  it('of a party that encrypts keep our key, under the tag of the new offer', () => {
+  it('keep our SRTP key under the tag of the new offer', () => {
     const sealed = (...keys: string[]): string => sdp('m=audio 4000 RTP/SAVP 8', ...keys);
     const ours = sealed(
       'a=crypto:1 AES_256_CM_HMAC_SHA1_80 inline:o1',
@@ -143,7 +145,7 @@ spec('session descriptions', (it) => {
     );
   });
 
-  it('are answered stream by stream: what we do not take has port 0', () => {
+  it('answer every offered stream, with port 0 for rejected ones', () => {
     const offer = sdp('m=video 5000 RTP/AVP 97', ...AUDIO, 'a=sendonly');
     const answer = completeAnswer(sdp('m=audio 30000 RTP/AVP 8 101', 'a=sendrecv'), offer);
     assert.equal(answer.match(/^m=.*$/gm), ['m=video 0 RTP/AVP 97', 'm=audio 30000 RTP/AVP 8 101']);
@@ -151,7 +153,7 @@ spec('session descriptions', (it) => {
     assert.not.match(answer, /a=sendrecv/);
   });
 
-  it('say whether a party holds, in either of the two ways', () => {
+  it('detect hold by direction attribute or by 0.0.0.0', () => {
     assert.equal(
       [
         sdp(...AUDIO),
@@ -164,16 +166,16 @@ spec('session descriptions', (it) => {
     );
   });
 
-  it('say whether RTP is to be encrypted', () => {
+  it('detect the SRTP profile', () => {
     assert.is(profileOf(sdp(...AUDIO)), 'rtp');
     assert.is(profileOf(sdp('m=audio 4000 RTP/SAVP 8')), 'srtp');
   });
 
-  it('of nobody lead to this machine only', () => {
-    assert.match(answerOfNobody(sdp(...AUDIO)), /^c=IN IP4 127\.0\.0\.1$/m);
+  it('point the placeholder answer at the loopback address', () => {
+    assert.match(placeholderAnswer(sdp(...AUDIO)), /^c=IN IP4 127\.0\.0\.1$/m);
   });
 
-  it('that make no sense are refused or left as they are, in time that grows with their length', () => {
+  it('reject or pass through malformed input in linear time', () => {
     const rng = seededRng('sdp');
     const pieces = [
       'm=audio',
@@ -194,7 +196,7 @@ spec('session descriptions', (it) => {
         withOneCodec,
         isHold,
         profileOf,
-        answerOfNobody,
+        placeholderAnswer,
         (one: string) => completeAnswer(one, one),
       ]) {
         try {
@@ -210,10 +212,10 @@ spec('session descriptions', (it) => {
   });
 });
 
-spec('what the relay tells', (it) => {
-  it('of a key is its leg and which it was', () => {
+spec('parsing rtpengine output', (it) => {
+  it('reads the leg and digit of a DTMF event', () => {
     const told = { callid: 'c', source_tag: 't', type: 'DTMF', event: 11, duration: 100 };
-    assert.equal(readKeyPress(JSON.stringify(told)), {
+    assert.equal(parseDtmfEvent(JSON.stringify(told)), {
       leg: { mediaCallId: 'c', legTag: 't' },
       key: '#',
       durationMs: 100,
@@ -226,10 +228,10 @@ spec('what the relay tells', (it) => {
       JSON.stringify({ ...told, event: 16 }),
       JSON.stringify({ event: 1 }),
     ])
-      assert.is(readKeyPress(text), undefined, text);
+      assert.is(parseDtmfEvent(text), undefined, text);
   });
 
-  it('of a call are packets and quality of each leg', () => {
+  it('reads the packet count and quality of each leg', () => {
     const stream = { flags: ['RTP', 'filled'], stats: { packets: 50 }, SSRC: 7 };
     const rtcp = { flags: ['RTCP'], stats: { packets: 3 } };
     const average = { MOS: 43, jitter: 2, 'round-trip time': 12_000, 'packet loss': 1 };

@@ -1,4 +1,7 @@
-import { judgeCounting, missingCounters } from '../../../../../appliance/call-control/media/srtp-counters.js';
+import {
+  checkCounterContinuity,
+  missingCounters,
+} from '../../../../../appliance/call-control/media/srtp-counters.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 interface Stream {
@@ -6,13 +9,13 @@ interface Stream {
   readonly into?: number;
   readonly out?: number;
   readonly rtcp?: number;
-  /** By a party that does not encrypt. */
+  /** Whether a party sends the stream, even one that does not use SRTP. */
   readonly isSent?: boolean;
 }
 
 const PARTIES = ['patient', 'seat', 'colleague'];
 
-/** As rtpengine 10.5.3 writes it, with what it says of the streams of each party. */
+/** Builds a record in the format of rtpengine 10.5.3 from each party's streams. */
 function record(...parties: readonly (readonly Stream[])[]): string {
   const tables = parties.map((streams, index) => [
     `ssrc_table-${String(index)}`,
@@ -30,7 +33,7 @@ function record(...parties: readonly (readonly Stream[])[]): string {
   return JSON.stringify({ ...Object.fromEntries([...tags, ...tables]), 'media-0': { tag: '0' } });
 }
 
-/** Who sends `one` encrypts, who sends `two` does not. */
+/** The sender of `one` uses SRTP; the sender of `two` does not. */
 const at = (one: number, two: number): string =>
   record(
     [{ ssrc: '1' }, { ssrc: '2', isSent: true }],
@@ -40,17 +43,17 @@ const at = (one: number, two: number): string =>
     ],
   );
 
-/** With what it says of a port: when the last packet came, and how many it could not use. */
+/** Adds port statistics to a record: the time of the last packet and the error count. */
 const after = (seconds: number, written: string, errors = 0): string =>
   JSON.stringify({
     ...(JSON.parse(written) as object),
     'stream-0': { last_packet: String(seconds), 'stats-errors': String(errors) },
   });
 
-const judge = (before: string, now: string): string => judgeCounting(before, now, ['seat']);
+const judge = (before: string, now: string): string => checkCounterContinuity(before, now, ['seat']);
 
-spec('how far encrypted streams are', (it) => {
-  it('is added where the next relay reads it: each stream once, and RTCP ahead of what may have been sent since', () => {
+spec('SRTP counters', (it) => {
+  it('are added where the next rtpengine reads them, once per stream and with the RTCP index advanced', () => {
     const written = at(65_859, 70_000);
     const whole = `${written.slice(0, -1)}${missingCounters(written, ['seat']) ?? ''}}`;
     const { ssrc_table: table, ...rest } = JSON.parse(whole) as Record<string, unknown>;
@@ -76,15 +79,15 @@ spec('how far encrypted streams are', (it) => {
         out_payload_type: '8',
       },
     ]);
-    assert.is(missingCounters(whole, ['seat']), undefined, 'once is enough');
+    assert.is(missingCounters(whole, ['seat']), undefined, 'the field is added only once');
   });
 
-  it('is not added to a call of which nothing is encrypted yet', () => {
+  it('are not added before anything has been encrypted', () => {
     assert.is(missingCounters(record([], []), ['seat']), undefined);
     assert.is(missingCounters(at(0, 0).replace('"7"', '"0"'), ['seat']), undefined);
   });
 
-  it('is that of who talks now, and not of who has handed the call on', () => {
+  it('come from the current party, not from the one that transferred the call', () => {
     const handedOn = record(
       [{ ssrc: '2', out: 70_000 }],
       [{ ssrc: '2', out: 81_000 }],
@@ -93,13 +96,13 @@ spec('how far encrypted streams are', (it) => {
     assert.match(missingCounters(handedOn, ['colleague']) ?? '', /"out_srtp_index":"15500"/);
   });
 
-  it('is that of who hears a stream, and not of an old copy that stays with its sender when both encrypt', () => {
+  it("take the outbound index from the receiver, not from the sender's stale replica, when both use SRTP", () => {
     const handedOn = record([{ ssrc: '2', into: 81_036, out: 70_000 }], [], [{ ssrc: '2', out: 15_500 }]);
     const missing = missingCounters(handedOn, ['patient', 'colleague']) ?? '';
     assert.match(missing, /"in_srtp_index":"81036".*"out_srtp_index":"15500"/);
   });
 
-  it('is known of two who encrypt when packets of both have passed', () => {
+  it('are confirmed for two SRTP parties only when both have sent packets', () => {
     const both = (one: number, two: number): string =>
       record(
         [
@@ -111,35 +114,48 @@ spec('how far encrypted streams are', (it) => {
           { ssrc: '2', into: two },
         ],
       );
-    const judgeBoth = (now: string): string => judgeCounting(both(70_000, 90_000), now, ['patient', 'seat']);
+    const judgeBoth = (now: string): string =>
+      checkCounterContinuity(both(70_000, 90_000), now, ['patient', 'seat']);
     assert.equal([both(70_050, 90_000), both(70_050, 90_050)].map(judgeBoth), ['unheard', 'kept']);
   });
 
-  it('is right at the next relay when it counts on, and wrong when it has begun anew', () => {
+  it('are kept when the new rtpengine continues counting and lost when it restarts', () => {
     const before = at(65_859, 70_000);
     assert.is(judge(before, after(22, at(66_900, 71_100))), 'kept');
     assert.is(judge(before, after(22, at(900, 71_100))), 'lost', 'the phone is not heard');
     assert.is(judge(before, after(22, at(66_900, 5100))), 'lost', 'the phone hears nothing');
-    assert.is(judge(before, record([], [])), 'lost', 'it knows of no stream');
-    assert.is(judge(record([], []), at(900, 0)), 'lost', 'nobody knows where the call was');
+    assert.is(judge(before, record([], [])), 'lost', 'the new rtpengine knows no stream');
+    assert.is(judge(record([], []), at(900, 0)), 'lost', 'the previous counters are unknown');
   });
 
-  it('is not known before packets have passed both ways', () => {
+  it('are undecided until packets have passed in both directions', () => {
     assert.is(judge(at(65_859, 70_000), at(65_859, 70_000)), 'unheard');
     assert.is(judge(at(65_859, 70_000), at(65_900, 70_000)), 'unheard');
-    assert.is(judge(at(900, 0), record([], [])), 'unheard', 'low numbers are right without being copied');
+    assert.is(
+      judge(at(900, 0), record([], [])),
+      'unheard',
+      'low indexes are correct without being replicated',
+    );
   });
 
-  it('is unknown when a sender has leapt since the copy was made, or that is too long ago', () => {
+  it('are lost when the sender has jumped or the replica is too old', () => {
     const before = at(1000, 9000);
-    assert.is(judge(before, after(310, at(16_500, 24_500))), 'kept', 'as old as a copy gets');
-    assert.is(judge(before, after(10, at(1500, 24_500))), 'lost', 'further than packets can have come');
-    assert.is(judge(before, after(10, at(1500, 8000))), 'lost', 'behind the copy');
-    assert.is(judge(before, after(10, at(1500, 9500), 1)), 'lost', 'whole turns: it cannot decrypt');
-    assert.is(judge(before, after(1320, at(1464, 9464))), 'lost', 'a whole turn has passed');
+    assert.is(judge(before, after(310, at(16_500, 24_500))), 'kept', 'the maximum age of a replica');
+    assert.is(
+      judge(before, after(10, at(1500, 24_500))),
+      'lost',
+      'more packets than the elapsed time allows',
+    );
+    assert.is(judge(before, after(10, at(1500, 8000))), 'lost', 'behind the replica');
+    assert.is(
+      judge(before, after(10, at(1500, 9500), 1)),
+      'lost',
+      'off by whole rollovers: decryption fails',
+    );
+    assert.is(judge(before, after(1320, at(1464, 9464))), 'lost', 'a whole rollover has passed');
   });
 
-  it('is not hidden by the numbers of the copy, which stay with the party that does not encrypt', () => {
+  it("are not masked by the replica's indexes, which stay with the party that does not use SRTP", () => {
     const copied = [
       { ssrc: '1', into: 141_197 },
       { ssrc: '2', out: 41_039 },
@@ -151,7 +167,7 @@ spec('how far encrypted streams are', (it) => {
     assert.is(judge(at(141_197, 41_039), after(10, now)), 'lost');
   });
 
-  it('is unknown of a stream that has begun since the copy was made, if its numbers may have begun anew', () => {
+  it('are lost for a stream that started after the replica was written and may have wrapped', () => {
     const begun = (out: number, isSent: boolean): string =>
       after(
         60,
@@ -166,6 +182,10 @@ spec('how far encrypted streams are', (it) => {
       );
     assert.is(judge(at(1000, 9000), begun(700, true)), 'lost');
     assert.is(judge(at(1000, 9000), begun(40_000, true)), 'kept');
-    assert.is(judge(at(1000, 9000), begun(700, false)), 'kept', 'the relay has just begun it itself');
+    assert.is(
+      judge(at(1000, 9000), begun(700, false)),
+      'kept',
+      'rtpengine has just started this stream itself',
+    );
   });
 });

@@ -1,22 +1,22 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PromptFiles } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import { RecordedPrompts } from '../../../../../appliance/call-control/prompts/custom-prompts.js';
+import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
+import { CustomPrompts } from '../../../../../appliance/call-control/prompts/custom-prompts.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { notYet, waitFor } from '../../../../support/wait.js';
 
-spec('recorded prompts', (it) => {
-  it('are played from the next look on in place of the built-in ones; a list that is torn changes nothing', async (t) => {
+spec('custom prompts', (it) => {
+  it('replace the built-in ones from the next poll, and a truncated index changes nothing', async (t) => {
     const recordings = await mkdtemp(join(tmpdir(), 'recordings-'));
     t.defer(() => rm(recordings, { recursive: true }));
     const recordingsIndex = join(recordings, 'index.json');
     const clock = new FakeClock();
     const log = openLog({ name: 'test', destination: { write: () => true } });
-    const recorded = await RecordedPrompts.start({ files: { recordings, recordingsIndex }, clock, log });
-    const prompts = new PromptFiles(
+    const recorded = await CustomPrompts.start({ files: { recordings, recordingsIndex }, clock, log });
+    const prompts = new PromptResolver(
       '/built-in',
       () => ['zh', 'en'],
       (prompt) => recorded.find(prompt),

@@ -1,4 +1,4 @@
-import { CopiedCounters } from '../../../../../appliance/call-control/replication/srtp-counter-sync.js';
+import { SrtpCounterSync } from '../../../../../appliance/call-control/replication/srtp-counter-sync.js';
 import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
@@ -6,7 +6,7 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const ROUND_MS = 10_000;
 
-/** Of the party that encrypts. */
+/** Builds an rtpengine record with the counters of the SRTP party. */
 function record(sent: number, heard = sent): string {
   const streams = [
     { ssrc: '1', in_srtp_index: String(sent) },
@@ -22,7 +22,7 @@ const CALLS = [
   { mediaCallId: 'plain', caller: leg('RTP/AVP'), other: leg('RTP/AVP') },
 ] as unknown as readonly CallState[];
 
-/** What a relay writes down, and who may read it. */
+/** A fake store of rtpengine records. */
 class Records extends Map<string, string> {
   isAway = false;
   /** Calls whose records were read. */
@@ -46,27 +46,27 @@ class Bench {
   readonly own = new Records();
   readonly partner = new Records();
   readonly writtenDown: string[] = [];
-  isPartnerThere = true;
+  isPartnerUp = true;
   isPlanned = false;
-  /** The relay takes no order for it. */
+  /** A media call ID for which rtpengine commands fail. */
   refused = '';
   calls = CALLS;
-  readonly counters: CopiedCounters;
+  readonly counters: SrtpCounterSync;
 
   constructor() {
-    this.counters = new CopiedCounters({
+    this.counters = new SrtpCounterSync({
       own: this.own,
       partner: this.partner,
       clock: this.clock,
       calls: () => this.calls,
-      isPartnerThere: () => this.isPartnerThere,
+      isPartnerUp: () => this.isPartnerUp,
       media: {
-        writeDown: (mediaCallId) => {
+        persistCall: (mediaCallId) => {
           this.writtenDown.push(mediaCallId);
           if (mediaCallId === this.refused) return Promise.reject(new Error('hangs'));
           const known = this.own.get(mediaCallId);
           if (known !== undefined) {
-            // The relay writes all anew, and nothing of what was added.
+            // rtpengine rewrites the whole record and drops the added field.
             this.own.set(mediaCallId, known.replace(/,"ssrc_table":.*/, '}'));
             this.counters.onWritten(mediaCallId);
           }
@@ -77,7 +77,7 @@ class Bench {
     });
   }
 
-  /** @returns those that are found by the first look; later ones are added */
+  /** @returns The lost calls found by the first checks; later ones are appended to the same array. */
   async lost(...ids: readonly string[]): Promise<readonly string[]> {
     const lost: string[] = [];
     const calls = this.calls.filter(({ mediaCallId }) => ids.includes(mediaCallId));
@@ -87,8 +87,8 @@ class Bench {
   }
 }
 
-spec('the copies of encrypted calls', (it) => {
-  it('learn how far these are whenever the relay has written one, and nothing is read of others', async () => {
+spec('SRTP counter sync', (it) => {
+  it('adds the counters whenever rtpengine writes an encrypted call, and reads no other records', async () => {
     const bench = new Bench();
     for (const id of ['sealed', 'plain', 'over']) {
       bench.own.set(id, record(70_000));
@@ -107,17 +107,17 @@ spec('the copies of encrypted calls', (it) => {
     bench.own.set('sealed', record(80_000));
     bench.counters.onWritten('sealed');
     await bench.clock.advance(100);
-    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":.*80000/, 'it goes on after a fault');
+    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":.*80000/, 'syncing continues after an error');
   });
 
-  it('are written anew in time, and no more often, also when the relay refuses one of them', async () => {
+  it('refreshes records only when they are due, even if rtpengine refuses one', async () => {
     const bench = new Bench();
     bench.refused = 'sealed';
     bench.counters.start();
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
     await bench.clock.advance(1.5 * ROUND_MS);
-    assert.equal(bench.writtenDown, ['sealed'], 'of the other the partner knows already');
+    assert.equal(bench.writtenDown, ['sealed'], 'the other call is already in sync');
     await bench.clock.advance(30 * ROUND_MS);
     assert.is(bench.writtenDown.filter((id) => id === 'waits').length, 1);
     const { length } = bench.writtenDown;
@@ -126,9 +126,9 @@ spec('the copies of encrypted calls', (it) => {
     assert.is(bench.writtenDown.length, length);
   });
 
-  it('are made a little later while the partner is away: it reads them as soon as it is back', async () => {
+  it('batches for longer while the partner is unavailable', async () => {
     const bench = new Bench();
-    bench.isPartnerThere = false;
+    bench.isPartnerUp = false;
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
     await bench.clock.advance(1000);
@@ -137,7 +137,7 @@ spec('the copies of encrypted calls', (it) => {
     assert.match(bench.own.get('waits') ?? '', /"ssrc_table":.*70000/);
   });
 
-  it('are looked at again where no packet has come yet, also when a partner that lives has removed its records', async () => {
+  it('rechecks calls without packets, even after a live partner has deleted its records', async () => {
     const bench = new Bench();
     for (const id of ['sealed', 'waits']) bench.partner.set(id, record(70_000));
     bench.own.set('sealed', record(70_010, 70_000)).set('waits', record(70_010));
@@ -148,10 +148,14 @@ spec('the copies of encrypted calls', (it) => {
     bench.own.set('sealed', record(70_030, 4474));
     await bench.clock.advance(ROUND_MS);
     assert.equal(lost, ['sealed']);
-    assert.equal(bench.writtenDown, ['sealed', 'sealed', 'sealed'], 'no order for a call that is heard');
+    assert.equal(
+      bench.writtenDown,
+      ['sealed', 'sealed', 'sealed'],
+      'no command is sent for a call whose counters are confirmed',
+    );
   });
 
-  it('are looked at for a minute while a party of a talk sends nothing, and for seconds when nobody talks', async () => {
+  it('keeps checking a connected call with a silent party for a minute, and other calls for seconds', async () => {
     const bench = new Bench();
     for (const id of ['sealed', 'waits']) {
       bench.partner.set(id, record(70_000));
@@ -164,7 +168,7 @@ spec('the copies of encrypted calls', (it) => {
     assert.equal(lost, ['sealed']);
   });
 
-  it('are lost when the relay does not write anew what was not heard yet', async () => {
+  it('reports a call as lost when rtpengine fails to save it for a recheck', async () => {
     const bench = new Bench();
     bench.refused = 'sealed';
     bench.partner.set('sealed', record(70_000));
@@ -172,9 +176,9 @@ spec('the copies of encrypted calls', (it) => {
     assert.equal(await bench.lost('sealed'), ['sealed']);
   });
 
-  it('are lost when the partner has owed them fresh keys, however well the relay goes on with its count', async () => {
+  it('reports a call as lost when a rekey was pending on the partner, even if the counters are continuous', async () => {
     const bench = new Bench();
-    bench.calls = CALLS.map((call) => ({ ...call, miscountedId: 'sealed' }));
+    bench.calls = CALLS.map((call) => ({ ...call, rekeyDueMediaCallId: 'sealed' }));
     for (const id of ['sealed', 'waits']) {
       bench.partner.set(id, record(4474));
       bench.own.set(id, record(4480));
@@ -182,7 +186,7 @@ spec('the copies of encrypted calls', (it) => {
     assert.equal(await bench.lost('sealed', 'waits'), ['sealed']);
   });
 
-  it('are not judged after a planned move before packets can have come: the relay may have had them before', async () => {
+  it('waits for packets after a planned move, because rtpengine may have stale counters', async () => {
     const bench = new Bench();
     bench.isPlanned = true;
     bench.partner.set('sealed', record(70_100));
@@ -193,7 +197,7 @@ spec('the copies of encrypted calls', (it) => {
     assert.equal(lost, []);
   });
 
-  it('are lost, so that phones need fresh keys, where our relay counts otherwise or nobody knows', async () => {
+  it('reports a call as lost when the counters differ or are unknown', async () => {
     const bench = new Bench();
     for (const id of ['sealed', 'waits', 'plain']) {
       bench.partner.set(id, record(70_000));

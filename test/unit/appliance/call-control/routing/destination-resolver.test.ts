@@ -1,6 +1,6 @@
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
 import type { CallState, Party } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { RouteFinder } from '../../../../../appliance/call-control/routing/destination-resolver.js';
+import { DestinationResolver } from '../../../../../appliance/call-control/routing/destination-resolver.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
@@ -25,14 +25,14 @@ function display(
   party: Party = PATIENT,
 ): { readonly number: string | undefined; readonly name: string | undefined } {
   const prompts = { ...telephony.prompts, languageOrder: [language] };
-  const finder = new RouteFinder({
+  const finder = new DestinationResolver({
     telephony: { ...telephony, prompts },
     routing: () => routing,
     addresses: new Map(),
     seats: {
       findSeat: (id) => telephony.seats.find((seat) => seat.id === id),
       devicesOf: () => [['sip:8005@a']],
-      callTakerOf: () => undefined,
+      agentOf: () => undefined,
       isBusy: () => false,
     },
     credentialsOf: () => undefined,
@@ -56,19 +56,19 @@ function display(
 
 const shown = (...facts: Parameters<typeof display>): string | undefined => display(...facts).name;
 
-spec('the display of a phone that rings', (it) => {
-  it('says which department was called, in the language of the house', () => {
+spec('caller display on a ringing phone', (it) => {
+  it("shows the department in the hospital's language", () => {
     assert.is(shown({ departmentId: 'reception', place: PLACE }), '总机');
     assert.is(shown({ departmentId: 'reception', place: PLACE }, 'en'), 'Reception');
     assert.is(shown({}), undefined);
   });
 
-  it('says that it is an emergency before all else', () => {
+  it('shows the emergency label first', () => {
     const place = { ...PLACE, trigger: 'key 1' };
     assert.is(shown({ departmentId: 'reception', place }), '急 总机');
   });
 
-  it('has no number of a caller who withholds it, but in an emergency, and says that it is withheld', () => {
+  it('marks a withheld number and reveals it only for an emergency', () => {
     const party = { ...PATIENT, number: '', withheldNumber: '13800000000' };
     const ordinary = { departmentId: 'reception', place: PLACE };
     assert.equal(display(ordinary, 'zh', party), { number: '', name: '号码隐藏 总机' });
@@ -79,7 +79,7 @@ spec('the display of a phone that rings', (it) => {
     assert.equal(display(ordinary, 'en', { ...PATIENT, number: '' }).number, '');
   });
 
-  it('says why somebody is called back', () => {
+  it('shows the reason for a callback', () => {
     const callback = { ...CALLBACK, reason: 'lost' } as const;
     assert.is(shown({ departmentId: 'reception', callback }), '断线回电 总机');
   });

@@ -5,8 +5,8 @@ import { encodeFrame, FrameDecoder } from '../../../../../appliance/sip-engine/c
 import { writeOk } from '../../../../../appliance/sip-engine/control/control-reply.js';
 import { assertRejects, spec } from '../../../../support/spec.js';
 
-spec('a SIP engine that dies while it is asked for its dialogs', (it) => {
-  it('leaves nobody waiting: other takeovers wait behind this one', async (t) => {
+spec('adoptDialogs', (it) => {
+  it('rejects when the SIP engine crashes, so that later takeovers are not blocked', async (t) => {
     const engine = createServer((socket) => {
       const decoder = new FrameDecoder((payload) => {
         const [requestId = '', word] = payload.toString('utf8').split('|');

@@ -26,26 +26,26 @@ function answer(request: Message, response: Message): string {
   return said;
 }
 
-spec('a carrier that asks who we are', (it) => {
-  it('is told, by the header in which it asks', () => {
+spec('answering a digest challenge', (it) => {
+  it('supplies credentials for the header that was challenged', () => {
     assert.is(answer(message(0, {}), message(401, { 'WWW-Authenticate': ASKED })), 'house secret');
     const request = message(0, { Authorization: SAID });
     assert.is(answer(request, message(407, { 'Proxy-Authenticate': ASKED })), 'house secret');
   });
 
-  it('is told so of the address that the request went to, also within a call (RFC 7616 3.4.6)', () => {
+  it('signs the actual Request-URI, also within a dialog (RFC 7616 3.4.6)', () => {
     const request = message(0, {});
     answer(request, message(401, { 'WWW-Authenticate': ASKED }));
     assert.is(request._originalParams.options.uri, 'sip:house@carrier');
   });
 
-  it('is not told again what it has refused', () => {
+  it('does not resend rejected credentials', () => {
     const request = message(0, { Authorization: SAID });
     assert.match(answer(request, message(401, { 'WWW-Authenticate': ASKED })), /were refused/);
     assert.is(
       answer(request, message(401, { 'WWW-Authenticate': `${ASKED}, stale=TRUE` })),
       'house secret',
-      'the nonce was too old',
+      'the nonce was stale',
     );
     const other = ASKED.replace('carrier', 'gateway');
     assert.is(answer(request, message(401, { 'WWW-Authenticate': other })), 'house secret', 'another asks');

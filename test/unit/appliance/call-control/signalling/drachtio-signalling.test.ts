@@ -36,11 +36,11 @@ const META: WireMeta = {
 };
 const GREETING = { hostports: ['udp/127.0.0.1:5060'], localHostports: [], version: 'v0.9.0' };
 
-/** Of a carrier that asks who we are. */
+/** A carrier's digest challenge. */
 const CHALLENGE =
   '407 Proxy Authentication Required\r\nProxy-Authenticate: Digest realm="carrier", nonce="1"';
 
-/** @param startLine of the request, or of the answer to it */
+/** @param startLine The request line or status line. */
 function messageOf(startLine: string, method: string, sipCallId: string): string {
   return [
     startLine,
@@ -56,13 +56,15 @@ function messageOf(startLine: string, method: string, sipCallId: string): string
   ].join('\r\n');
 }
 
-/** A SIP engine that writes down what it is to send, and dies when it is told to. */
+/** A fake SIP engine that records what it is asked to send and can be crashed. */
 class FakeEngine {
-  /** `INVITE`, `180`, `200` and so on; a request with its event, or with who we say that we are. */
+  /**
+   * Sent messages such as `INVITE`, `180` or `200`. A request is followed by its event or its authenticated user name.
+   */
   readonly sent: string[] = [];
-  /** The last of it, as call control has written it. */
+  /** The last message as call control wrote it. */
   said = '';
-  /** Live state has died with it: it knows no dialog of before. */
+  /** Whether live state was lost too, so that the engine knows no earlier dialog. */
   hasForgotten = false;
   #port = 0;
   #server: Server | undefined;
@@ -88,7 +90,7 @@ class FakeEngine {
     this.#server?.close();
   }
 
-  /** Somebody calls, or his INVITE is given to call control again. */
+  /** Delivers a new or redelivered INVITE. */
   invite(sipCallId: string): void {
     this.ask('INVITE', sipCallId);
   }
@@ -100,7 +102,7 @@ class FakeEngine {
       socket.write(encodeFrame(writeNewRequest('m', { ...place, meta: META, sip })));
   }
 
-  /** A phone sends a request in its call. */
+  /** Delivers an in-dialog request from a phone. */
   comes(method: string, sequence: number): void {
     const transactionId = `${method} ${String(sequence)}`;
     const sip = messageOf(`${method} sip:2@127.0.0.1 SIP/2.0`, method, 'patient');
@@ -113,14 +115,17 @@ class FakeEngine {
     for (const socket of this.#sockets) socket.write(encodeFrame(writeDialogMessage('m', notice)));
   }
 
-  /** @param answer of whoever was asked last: unless it says something else, he has forgotten the call */
+  /**
+   * Delivers a response to our last request.
+   * @param answer The status line; by default the peer no longer knows the dialog.
+   */
   reply(method: string, answer = '481 Call Does Not Exist'): void {
     const sip = messageOf(`SIP/2.0 ${answer}`, method, 'ours');
     const notice = { meta: META, transactionId: 'ours', dialogId: 'd', sip };
     for (const socket of this.#sockets) socket.write(encodeFrame(writeDialogMessage('m', notice)));
   }
 
-  /** Call control is not to have the call any more. */
+  /** Cancels an INVITE that has been rerouted to the fallback. */
   #withdraw(sipCallId: string): void {
     const reason = '\r\nReason: SIP;cause=408;text="Sent elsewhere"';
     const sip = messageOf(`CANCEL sip:2@127.0.0.1 SIP/2.0${reason}`, 'CANCEL', sipCallId);
@@ -155,7 +160,7 @@ class FakeEngine {
   }
 }
 
-/** Call control's side of SIP, connected to an engine. */
+/** Opens call control's signalling, connected to a fake engine. */
 async function open(t: TestContext) {
   const engine = new FakeEngine();
   const clock = new FakeClock();
@@ -183,7 +188,7 @@ async function open(t: TestContext) {
     signalling.stop();
     engine.die();
   });
-  /** @param sipCallIds whose INVITEs the next one gives back */
+  /** @param sipCallIds The INVITEs that the restarted engine redelivers. */
   const restart = async (...sipCallIds: readonly string[]): Promise<void> => {
     await engine.start();
     await untilEngine(true);
@@ -201,8 +206,8 @@ async function open(t: TestContext) {
   return { engine, signalling, clock, calls, events, die, restart, comes };
 }
 
-spec('SIP of call control', (it) => {
-  it('can be stopped while there is no engine', () => {
+spec('drachtio signalling', (it) => {
+  it('can be stopped without a connection to the engine', () => {
     const log = openLog({ name: 'test', level: 'silent' });
     const options = { host: '127.0.0.1', port: 9, secret: 's', clock: new FakeClock(), log };
     const signalling = new DrachtioSignalling(options);
@@ -211,16 +216,16 @@ spec('SIP of call control', (it) => {
     });
   });
 
-  it('sends a caller elsewhere who hears ringing, and is told that he has gone', async (t) => {
+  it('reroutes a ringing caller and reports the leg as ended', async (t) => {
     const { signalling, events, comes } = await open(t);
     await comes('patient');
     signalling.ringBack('c1-0');
     signalling.sendElsewhere('c1-0');
-    await waitFor('he has gone', () => events.length === 1);
+    await waitFor('the leg has ended', () => events.length === 1);
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause: 'sent elsewhere', isLost: false }]);
   });
 
-  it('tells a carrier that asks what it can do (RFC 3261 11.2)', async (t) => {
+  it('answers OPTIONS with its capabilities (RFC 3261 11.2)', async (t) => {
     const { engine } = await open(t);
     engine.ask('OPTIONS', 'asked');
     await waitFor('the answer', () => engine.sent.includes('200'));
@@ -228,34 +233,34 @@ spec('SIP of call control', (it) => {
       assert.ok(engine.said.includes(`\r\n${said}`), said);
   });
 
-  it('asks a phone whether it still has the call, and tells that it has not', async (t) => {
+  it('probes a dialog and reports the leg as lost when the phone no longer has it', async (t) => {
     const { engine, signalling, events, comes } = await open(t);
     await comes('patient');
     assert.is(await signalling.answer('c1-0', 'sdp'), true);
-    signalling.ask('c1-0');
-    await waitFor('it is asked', () => engine.sent.includes('UPDATE'));
+    signalling.probeDialog('c1-0');
+    await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
     engine.reply('UPDATE');
-    await waitFor('it is told', () => events.length === 1);
+    await waitFor('the UPDATE is resent with credentials', () => events.length === 1);
     const cause = 'the other side does not know the call';
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, isLost: true }]);
   });
 
-  it('says who we are to a carrier that asks for it in a call that it has begun', async (t) => {
+  it("answers a carrier's challenge within an inbound call", async (t) => {
     const { engine, signalling, comes } = await open(t);
     await comes('patient');
     await signalling.answer('c1-0', 'sdp');
-    signalling.ask('c1-0');
-    await waitFor('it is asked', () => engine.sent.includes('UPDATE'));
+    signalling.probeDialog('c1-0');
+    await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
     engine.reply('UPDATE', CHALLENGE);
-    await waitFor('it is told', () => engine.sent.includes('UPDATE house'));
+    await waitFor('the end of the leg is reported', () => engine.sent.includes('UPDATE house'));
     engine.reply('UPDATE', '200 OK');
     signalling.end('c1-0');
-    await waitFor('we hang up', () => engine.sent.includes('BYE'));
+    await waitFor('the BYE is sent', () => engine.sent.includes('BYE'));
     engine.reply('BYE', CHALLENGE);
-    await waitFor('it is told again', () => engine.sent.includes('BYE house'));
+    await waitFor('the BYE is resent with credentials', () => engine.sent.includes('BYE house'));
   });
 
-  it('takes a call for lost that its engine does not know any more, unless the partner has it or it is found late', async (t) => {
+  it('reports a dialog that the engine has lost, unless it moved to the partner or is found later', async (t) => {
     for (const found of ['nowhere', 'at the partner', 'late']) {
       const { engine, signalling, clock, events, die, restart, comes } = await open(t);
       await comes('patient');
@@ -267,11 +272,11 @@ spec('SIP of call control', (it) => {
       const told = assertRejects(signalling.renegotiate('c1-0', undefined), /has hung up/).then(() => {
         isDecided = true;
       });
-      await waitFor('the engine is asked', () => engine.sent.includes('unknown'));
-      assert.equal(events, [], 'call control may be about to let go of it');
+      await waitFor('the request reaches the engine', () => engine.sent.includes('unknown'));
+      assert.equal(events, [], 'call control may be about to hand off the call');
       if (found === 'at the partner') signalling.forget('c1-0');
       engine.hasForgotten = found !== 'late';
-      await waitFor('it is decided', async () => {
+      await waitFor('the re-INVITE is rejected', async () => {
         await clock.advance(1000);
         return isDecided;
       });
@@ -281,7 +286,7 @@ spec('SIP of call control', (it) => {
     }
   });
 
-  it('finds the call that a phone names by its tags, or by its Call-ID alone', async (t) => {
+  it('finds a replaced dialog by its tags or by Call-ID alone', async (t) => {
     const { signalling, comes } = await open(t);
     await comes('patient');
     await signalling.answer('c1-0', 'sdp');
@@ -291,7 +296,7 @@ spec('SIP of call control', (it) => {
     assert.equal([find('t', ''), find('x', 'f')], [undefined, undefined]);
   });
 
-  it('tells a phone which of its transfers is meant, from the second one on (RFC 3515 2.4.6)', async (t) => {
+  it('adds the event ID to NOTIFYs from the second REFER on (RFC 3515 2.4.6)', async (t) => {
     const { engine, signalling, comes } = await open(t);
     await comes('patient');
     await signalling.answer('c1-0', 'sdp');
@@ -301,13 +306,13 @@ spec('SIP of call control', (it) => {
     ] as const) {
       engine.sent.length = 0;
       engine.comes('REFER', sequence);
-      await waitFor('it is accepted', () => engine.sent.includes('202'));
+      await waitFor('the REFER is accepted', () => engine.sent.includes('202'));
       signalling.notifyReferral('c1-0', 100);
-      await waitFor('it is told', () => engine.sent.includes(notice));
+      await waitFor('the NOTIFY is sent', () => engine.sent.includes(notice));
     }
   });
 
-  it('says 503 to whoever asks or registers at a carrier while the engine is away', async (t) => {
+  it('returns 503 for probes and registrations while the engine is unavailable', async (t) => {
     const { signalling, die, restart } = await open(t);
     await die();
     assert.equal(await signalling.probe('sip:carrier'), { status: 503, isUntrusted: false });
@@ -326,8 +331,8 @@ spec('SIP of call control', (it) => {
   });
 });
 
-spec('an engine that dies while somebody hears ringing', (it) => {
-  it('is waited for with the answer, and his call goes on', async (t) => {
+spec('an engine crash while a call is ringing', (it) => {
+  it('delays the answer until the INVITE is redelivered, and the call continues', async (t) => {
     const { engine, signalling, calls, events, die, restart, comes } = await open(t);
     await comes('patient');
     signalling.ringBack('c1-0');
@@ -338,23 +343,23 @@ spec('an engine that dies while somebody hears ringing', (it) => {
     assert.equal([engine.sent, calls, events], [['180', '200'], ['c1-0'], []]);
   });
 
-  it('is waited for with the refusal: he is no new call', async (t) => {
+  it('delays a rejection until the INVITE is redelivered, without starting a new call', async (t) => {
     const { engine, signalling, calls, die, restart, comes } = await open(t);
     await comes('patient');
     await die();
     signalling.refuse('c1-0', 486);
     await restart('patient');
-    await waitFor('he is refused', () => engine.sent.includes('486'));
+    await waitFor('the rejection is sent', () => engine.sent.includes('486'));
     assert.equal(calls, ['c1-0']);
   });
 
-  it('and does not give him back: he has hung up', async (t) => {
+  it('ends the leg if the INVITE is not redelivered', async (t) => {
     const { signalling, clock, events, die, restart, comes } = await open(t);
     await comes('patient');
     await die();
     const answered = signalling.answer('c1-0', 'sdp');
     await clock.advance(10_000);
-    assert.equal(events, [], 'nobody knows yet');
+    assert.equal(events, [], 'the outcome is unknown until the engine returns');
     await restart();
     await clock.advance(3000);
     assert.is(await answered, false);
@@ -364,7 +369,7 @@ spec('an engine that dies while somebody hears ringing', (it) => {
     );
   });
 
-  it('rings the colleague again when it is back, in the same call', async (t) => {
+  it('rings the callee again on the same leg when the engine returns', async (t) => {
     const { engine, signalling, events, die, restart } = await open(t);
     signalling.call({
       legId: 'c1-1',
@@ -376,10 +381,10 @@ spec('an engine that dies while somebody hears ringing', (it) => {
       credentials: undefined,
       ringMs: 60_000,
     });
-    await waitFor('he is rung', () => engine.sent.includes('INVITE'));
+    await waitFor('the INVITE is sent', () => engine.sent.includes('INVITE'));
     await die();
     await restart();
-    await waitFor('he is rung again', () => engine.sent.includes('INVITE'));
+    await waitFor('the INVITE is sent again', () => engine.sent.includes('INVITE'));
     assert.equal(events, []);
     signalling.end('c1-1');
   });

@@ -17,10 +17,10 @@ interface Progress {
   readonly cbProvisional: (response: { readonly status: number; readonly body?: string }) => void;
 }
 
-/** An INVITE at a contact. */
+/** An INVITE to one contact. */
 interface Invite extends Progress {
   readonly answer: () => void;
-  /** @param contact of a redirection */
+  /** @param contact The target of a redirect. */
   readonly fail: (status: number, contact?: string) => void;
 }
 
@@ -31,7 +31,7 @@ class Bench {
   /** The connection to the SIP engine. */
   readonly engine = new EventEmitter();
   readonly leg: OutgoingLeg;
-  /** How often nobody had said a word. */
+  /** Number of no-response events. */
   unheard = 0;
 
   constructor(call: Partial<OutgoingCall>) {
@@ -52,7 +52,7 @@ class Bench {
     };
     const events = {
       onRinging: (early?: EarlyMedia) => this.said.push(`rings ${early?.sdp ?? ''}`.trim()),
-      onUnheard: () => {
+      onNoResponse: () => {
         this.unheard += 1;
       },
       onAnswered: (_dialog: SrfDialog, said: string) => this.said.push(`answered ${said}`.trim()),
@@ -95,21 +95,21 @@ class Bench {
   }
 }
 
-spec('an INVITE of ours', (it) => {
-  it('rings again when the SIP engine is back that died, and has not failed meanwhile', async () => {
+spec('outgoing leg', (it) => {
+  it('rings again after an engine restart without reporting a failure', async () => {
     const bench = new Bench({ devices: [['sip:a'], ['sip:b']] });
     bench.at('a').cbProvisional({ status: 180 });
     assert.is(await bench.pass(1000), 'INVITE a, INVITE b, rings');
     bench.leg.ringAgain();
     bench.engine.emit('close');
-    assert.is(await bench.pass(1000), '', 'both ring still, as far as we know');
+    assert.is(await bench.pass(1000), '', 'no event is reported while the engine is down');
     bench.leg.ringAgain();
     assert.is(await bench.pass(1000), 'INVITE a, INVITE b');
     bench.at('b').answer();
     assert.is(await bench.pass(0), 'CANCEL a taken, answered');
   });
 
-  it('rings again at a phone that is busy with the INVITE of the engine before', async () => {
+  it("retries a phone that is busy with the previous engine's INVITE", async () => {
     const bench = new Bench({ devices: [['sip:a']] });
     bench.engine.emit('close');
     await bench.pass(0);
@@ -122,31 +122,31 @@ spec('an INVITE of ours', (it) => {
     assert.is(await bench.pass(600), 'failed 486');
   });
 
-  it('rings again at a phone that is busy with the INVITE of a process that has died', async () => {
+  it("retries a phone that is busy with a crashed process's INVITE", async () => {
     const bench = new Bench({ devices: [['sip:a']], oldInviteUntilMs: 2000 });
     bench.at('a').fail(486);
     assert.is(await bench.pass(600), 'INVITE a, INVITE a');
     await bench.pass(2000);
     bench.at('a').fail(486);
-    assert.is(await bench.pass(600), 'failed 486', 'he talks to somebody');
+    assert.is(await bench.pass(600), 'failed 486', 'the phone is really busy');
   });
 
-  it('says where a phone sends its callers', async () => {
+  it('reports the target of a redirect', async () => {
     const bench = new Bench({ devices: [['sip:a'], ['sip:b']] });
     bench.at('a').fail(302, '"Ward" <sip:8003@10.77.0.11>;q=1');
     bench.at('b').fail(486);
     assert.is(await bench.pass(0), 'INVITE a, INVITE b, failed 486 8003');
   });
 
-  it('says once what the other side says before it answers', async () => {
+  it('reports early media once', async () => {
     const bench = new Bench({ devices: [['sip:a']] });
     for (const body of ['v=0\r\n', 'v=0\r\n', '']) bench.at('a').cbProvisional({ status: 183, body });
     assert.is(await bench.pass(0), 'INVITE a, rings v=0, rings');
     bench.at('a').answer();
-    assert.is(await bench.pass(0), 'answered v=0', 'the answer need not say it again');
+    assert.is(await bench.pass(0), 'answered v=0', 'the final response may omit the SDP');
   });
 
-  it('says again and again that nobody has said a word, until somebody has', async () => {
+  it('reports a missing response repeatedly until one arrives', async () => {
     const bench = new Bench({ devices: [['sip:a']] });
     const unheardAfter = async (ms: number): Promise<number> => {
       await bench.pass(ms);
@@ -158,17 +158,17 @@ spec('an INVITE of ours', (it) => {
     const other = new Bench({ devices: [['sip:a']] });
     other.engine.emit('close');
     await other.pass(10_000);
-    assert.is(other.unheard, 0, 'it is the engine that is away');
+    assert.is(other.unheard, 0, 'nothing is reported while the engine is unavailable');
     other.leg.cancel();
   });
 
-  it('has failed when the SIP engine does not come back for as long as it may ring', async () => {
+  it('fails when the engine does not return within the ring timeout', async () => {
     const bench = new Bench({ devices: [['sip:a']] });
     bench.engine.emit('close');
     assert.is(await bench.pass(60_000), 'INVITE a, failed 408');
   });
 
-  it('leaves a contact that says nothing for the next one, and does not keep it when it answers late', async () => {
+  it('moves on from an unresponsive contact and hangs up if it answers late', async () => {
     const bench = new Bench({ devices: [['sip:old', 'sip:new']] });
     assert.is(await bench.pass(2900), 'INVITE old');
     assert.is(await bench.pass(200), 'CANCEL old, INVITE new');
@@ -178,14 +178,14 @@ spec('an INVITE of ours', (it) => {
     assert.is(await bench.pass(0), 'answered');
   });
 
-  it('does so at each device, also while another one rings', async () => {
+  it('moves on from an unresponsive contact while another device is ringing', async () => {
     const bench = new Bench({ devices: [['sip:desk'], ['sip:old', 'sip:new']] });
     assert.is(await bench.pass(100), 'INVITE desk, INVITE old');
     bench.at('desk').cbProvisional({ status: 180 });
     assert.is(await bench.pass(3000), 'rings, CANCEL old, INVITE new');
   });
 
-  it('waits for whoever has said a word, and for the last one to the end', async () => {
+  it('keeps waiting for a contact that has responded, and for the last contact', async () => {
     const bench = new Bench({ devices: [['sip:old', 'sip:new']] });
     bench.at('old').cbProvisional({ status: 100 });
     assert.is(await bench.pass(50_000), 'INVITE old');
@@ -193,12 +193,12 @@ spec('an INVITE of ours', (it) => {
     assert.is(await last.pass(31_000), 'INVITE only');
   });
 
-  it('says early that a trunk is dead when there is another', async () => {
+  it('fails early on an unresponsive trunk when there is a backup', async () => {
     const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
     assert.is(await bench.pass(3000), 'INVITE trunk, CANCEL trunk, failed 408');
   });
 
-  it('says so of a trunk whose next machine is there and whose line is dead, later', async () => {
+  it('fails later on a trunk that sends 100 but never rings', async () => {
     const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
     bench.at('trunk').cbProvisional({ status: 100 });
     assert.is(await bench.pass(11_900), 'INVITE trunk');
@@ -210,7 +210,7 @@ spec('an INVITE of ours', (it) => {
     assert.is(await slow.pass(30_000), 'rings');
   });
 
-  it('that rings for too long was not taken by a person: no other trunk shall be tried', async () => {
+  it('fails with 480 after ringing too long, so that no other trunk is tried', async () => {
     const bench = new Bench({ devices: [['sip:trunk']], hasBackup: true });
     bench.at('trunk').cbProvisional({ status: 180 });
     assert.is(await bench.pass(60_000), 'INVITE trunk, rings, CANCEL trunk, failed 480');

@@ -4,7 +4,7 @@ import {
   callerOf,
   displayName,
   isUnreadable,
-  keyOfInfo,
+  dtmfDigitOfInfo,
   listeningPortOf,
   readContacts,
   replacedBy,
@@ -15,8 +15,8 @@ import {
 } from '../../../../../appliance/call-control/signalling/sip-values.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec('what is read of a SIP request', (it) => {
-  it('is the user part of a URI, however it is written', () => {
+spec('SIP header parsing', (it) => {
+  it('extracts the user part from any form of URI', () => {
     const users: readonly (readonly [uri: string, user: string])[] = [
       ['sip:8001@10.0.0.1:5060;transport=tcp', '8001'],
       ['"Zhang" <sip:%2B8613800138000;phone-context=x@host>;tag=1', '+8613800138000'],
@@ -30,7 +30,7 @@ spec('what is read of a SIP request', (it) => {
     assert.ok(userOf(`sip:${'9'.repeat(100_000)}@host`).length <= 256);
   });
 
-  it('is who calls, by what his carrier says before what he says himself', () => {
+  it('prefers P-Asserted-Identity to From and detects privacy', () => {
     const [from, asserted] = ['"Li" <sip:4711@pbx>;tag=1', '<sip:+8613800138000@carrier>'];
     assert.equal(callerOf(from, undefined, undefined), { claimedNumber: '4711', isPrivate: false });
     const known = { claimedNumber: '+8613800138000', isPrivate: false };
@@ -40,7 +40,7 @@ spec('what is read of a SIP request', (it) => {
       assert.equal(callerOf(from, asserted, privacy), { ...known, isPrivate: true }, privacy);
   });
 
-  it('is a caller who wants to be nobody, whether the carrier says who he is or not', () => {
+  it('detects an anonymous caller with or without an asserted identity', () => {
     for (const from of [
       '"Anonymous" <sip:anonymous@anonymous.invalid>;tag=1',
       'sip:Anonymous@carrier',
@@ -52,14 +52,14 @@ spec('what is read of a SIP request', (it) => {
     }
   });
 
-  it('is written into another URI so that nothing else comes with it', () => {
+  it('escapes a user part so that it cannot inject other text', () => {
     assert.is(asUser('+8613800138000'), '+8613800138000');
     assert.is(asUser(userOf('sip:John%20Doe@10.0.0.1')), 'John%20Doe');
     assert.is(userOf('sip:8001%0D%0AAlert-Info:%20auto@10.0.0.1'), '8001Alert-Info');
     assert.is(asUser('a@b <x>\ud800'), 'a%40b%20%3Cx%3E');
   });
 
-  it('is what a body with other parts says of media', () => {
+  it('extracts the SDP from a multipart body', () => {
     const sdp = 'v=0\r\nc=IN IP4 10.0.0.1\r\nm=audio 4000 RTP/AVP 8\r\n';
     const isup = '--x\r\nContent-Type: application/isup\r\n\r\n\u0001\u0002\r\n';
     assert.is(sdpIn(sdp), sdp);
@@ -74,7 +74,7 @@ spec('what is read of a SIP request', (it) => {
     assert.is(isUnreadable(isup.replace('\r\n\r\n', `\r\nContent-Disposition: ${optional}\r\n\r\n`)), false);
   });
 
-  it('is the port at which whoever sent it listens', () => {
+  it("reads the sender's listening port from Via", () => {
     const ports: readonly (readonly [via: string, port: number])[] = [
       ['SIP/2.0/TCP 10.0.0.1:5070;branch=z9hG4bK1, SIP/2.0/UDP 10.0.0.2:9;branch=z9hG4bK2', 5070],
       ['SIP / 2.0 / TCP sbc.example ;branch=z9hG4bK1', 5060],
@@ -85,14 +85,14 @@ spec('what is read of a SIP request', (it) => {
     for (const [via, port] of ports) assert.is(listeningPortOf(via), port, via);
   });
 
-  it('is who was let in', () => {
+  it('reads the authenticated user', () => {
     assert.is(authenticatedUser('Digest username="8001", realm="x"'), '8001');
     assert.is(authenticatedUser('Digest realm="username=\\"1\\"", username="80\\"01"'), '80"01');
     assert.is(authenticatedUser(undefined), undefined);
     assert.is(authenticatedUser('Digest realm="x"'), undefined);
   });
 
-  it('is where a phone is reached, with its instance', () => {
+  it('reads contacts with their instance IDs', () => {
     const parsed = [
       { uri: 'sip:8001@a', params: { expires: '60', '+sip.instance': '"<urn:uuid:1>"', 'reg-id': '2' } },
     ];
@@ -104,7 +104,7 @@ spec('what is read of a SIP request', (it) => {
     assert.is(readContacts(['x']), undefined);
   });
 
-  it('is the dialog that a Refer-To replaces', () => {
+  it('reads the replaced dialog from Refer-To', () => {
     assert.equal(replacedBy('<sip:8002@h?Replaces=c%40x%3Bto-tag%3Dt%3Bfrom-tag%3Df>'), {
       sipCallId: 'c@x',
       toTag: 't',
@@ -115,7 +115,7 @@ spec('what is read of a SIP request', (it) => {
     assert.equal(replacedIn('c@x ;from-tag=f ;to-tag=t'), { sipCallId: 'c@x', toTag: 't', fromTag: 'f' });
   });
 
-  it('is a key in an INFO', () => {
+  it('reads the DTMF digit of an INFO', () => {
     const keys = [
       'Signal=5\r\nDuration=160',
       'signal = *',
@@ -123,16 +123,19 @@ spec('what is read of a SIP request', (it) => {
       'Signal=10',
       'Signal=11\r\n',
       'Signal=d',
-    ].map(keyOfInfo);
+    ].map(dtmfDigitOfInfo);
     assert.is(keys.join(''), '5*7*#D');
-    assert.equal(['', undefined, 'Signal=x', 'Signal=16', 'Signal=123'].map(keyOfInfo).filter(Boolean), []);
+    assert.equal(
+      ['', undefined, 'Signal=x', 'Signal=16', 'Signal=123'].map(dtmfDigitOfInfo).filter(Boolean),
+      [],
+    );
   });
 
-  it('is fit for a display', () => {
+  it('sanitises a display name', () => {
     assert.is(displayName('a"b\\c\r\nVia: x'), 'abcVia: x');
   });
 
-  it('is how long the engine has had it, over midnight as well', () => {
+  it('computes the time since the engine received a request, also across midnight', () => {
     const nowMs = Date.UTC(2026, 11, 17, 0, 0, 0, 250);
     assert.is(sinceTimeOfDay('23:59:59.750000', nowMs), 500);
     assert.is(sinceTimeOfDay('00:00:00.250000', nowMs), 0);

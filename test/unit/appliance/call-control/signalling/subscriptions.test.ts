@@ -12,10 +12,10 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 
-/** A phone that has subscribed, and answers each NOTIFY so. */
+/** Subscribes a phone that answers each NOTIFY with this status. */
 async function subscribed(status: number, event = 'dialog') {
   const said: string[] = [];
-  /** Event of each NOTIFY. */
+  /** The Event header of each NOTIFY. */
   const told: (string | undefined)[] = [];
   const sent: Readonly<Record<string, string>> = { Authorization: 'Digest username="8001"', Event: event };
   const dialog = Object.assign(new EventEmitter(), {
@@ -53,18 +53,18 @@ async function subscribed(status: number, event = 'dialog') {
 }
 
 spec('a subscription', (it) => {
-  it('goes on as long as the phone takes what it is told', async () => {
+  it('stays active while the phone accepts NOTIFYs', async () => {
     const { subscriptions, said } = await subscribed(200);
     assert.equal([subscriptions.has('d'), said], [true, ['subscribed']]);
   });
 
-  it('is told under the id that the phone has given it, and under no other parameter (RFC 6665 8.2.1)', async () => {
+  it("is notified with the phone's event ID and no other parameter (RFC 6665 8.2.1)", async () => {
     const { told } = await subscribed(200, 'Dialog; sla ; id=7');
     assert.equal(told, ['dialog;id=7']);
     assert.equal((await subscribed(200)).told, ['dialog']);
   });
 
-  it('is over when the phone knows nothing of it, or is not there (RFC 6665 4.2.2)', async () => {
+  it('ends when the phone no longer knows it or is unreachable (RFC 6665 4.2.2)', async () => {
     for (const status of [481, 408]) {
       const { subscriptions, said } = await subscribed(status);
       assert.equal([subscriptions.has('d'), said], [false, ['subscribed', 'removed', 'unsubscribed']]);

@@ -4,7 +4,7 @@ import type {
   CallState,
   Leg,
 } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import type { RunningCall } from '../../../../../appliance/call-control/calls/call-session.js';
+import type { CallSession } from '../../../../../appliance/call-control/calls/call-session.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
@@ -15,14 +15,17 @@ function legOf(legId: string, seatId: string): Leg {
   return { legId, party: { kind: 'seat', seatId }, sdp: 'v=0', isAnswered: true, isHolding: false };
 }
 
-/** A node whose call-taker talks in `own`, and has consulted a colleague in `other`, if that call is here. */
+/**
+ * A node whose agent is connected in call `own` and has consulted a colleague in call `other`, which may be on the
+ * partner.
+ */
 class Bench {
   readonly clock = new FakeClock();
   readonly said: string[] = [];
   readonly own = this.#call('own', 'a', legOf('own-0', 'patient'), legOf('own-1', 's1'));
-  readonly other: RunningCall;
+  readonly other: CallSession;
   isHere = true;
-  /** Department by which the consulted party was called, as the call hears of it. */
+  /** The consultation's department, as reported to the call. */
   takenAs: string | undefined;
   given: Leg | undefined = legOf('there-1', 's2');
   readonly transfers: AttendedTransfers;
@@ -50,8 +53,9 @@ class Bench {
       },
       partner: {
         isUp: isPartnerUp,
-        askLeg: () => Promise.resolve(this.given === undefined ? undefined : { leg: this.given, record: {} }),
-        tell: ({ kind }) => {
+        requestLeg: () =>
+          Promise.resolve(this.given === undefined ? undefined : { leg: this.given, record: {} }),
+        send: ({ kind }) => {
           note(kind);
         },
       },
@@ -76,8 +80,8 @@ class Bench {
     return [String(status), ...this.said.splice(0)].join(', ');
   }
 
-  /** Of a machine it has what is asked of it here. */
-  #call(callId: string, home: string, caller: Leg, other: Leg): RunningCall {
+  /** A stub call session with only the members that these tests use. */
+  #call(callId: string, home: string, caller: Leg, other: Leg): CallSession {
     const asked = callId === 'other' ? { isEmergency: true, departmentId: 'emergency' } : {};
     const state = { callId, home, caller, other, name: 'talking', ...asked } as unknown as CallState;
     const call = {
@@ -90,21 +94,21 @@ class Bench {
         }
         if (event.kind === 'legGiven') call.state = { ...call.state, name: 'ended' };
       },
-      tellPlace: (legId: string): Promise<void> => {
+      refreshContact: (legId: string): Promise<void> => {
         this.said.push(`tell ${legId}`);
         return Promise.resolve();
       },
     };
-    return call as unknown as RunningCall;
+    return call as unknown as CallSession;
   }
 }
 
-spec('whoever was consulted comes into the call', (it) => {
-  it('at once, when both calls are of one address', async () => {
+spec('attended transfer', (it) => {
+  it('joins the consulted leg immediately when both calls are on the same address', async () => {
     assert.is(await new Bench('a').refer(), '202, own legTaken, other legGiven');
   });
 
-  it('as what he was called, at either node', async () => {
+  it("carries over the consultation's department and emergency flag on either node", async () => {
     for (const home of ['a', 'b']) {
       const bench = new Bench(home);
       await bench.refer();
@@ -114,12 +118,12 @@ spec('whoever was consulted comes into the call', (it) => {
     assert.equal([given?.isEmergency, given?.departmentId], [true, 'emergency']);
   });
 
-  it('after his dialog has gone to the address of the call; his seat is never free', async () => {
+  it("moves the dialog to the call's address first and keeps the seat busy throughout", async () => {
     const said = '202, s2 busy, other legGiven, take other-1 to a, own legTaken, s2 free';
     assert.is(await new Bench('b').refer(), said);
   });
 
-  it('from the partner, who is told that he is here', async () => {
+  it('fetches the consulted leg from the partner and confirms that it was taken', async () => {
     const bench = new Bench('b');
     bench.isHere = false;
     assert.is(await bench.refer(), '202, take there-1 to a, own legTaken, legTaken');
@@ -127,7 +131,7 @@ spec('whoever was consulted comes into the call', (it) => {
     assert.is(await bench.refer(), '202, NOTIFY 481');
   });
 
-  it('for a call of the partner, once; and hears that it is over when nobody takes him', async () => {
+  it('hands a leg to the partner only once and hangs it up if it is not taken', async () => {
     const bench = new Bench('b');
     const both = await Promise.all([bench.transfers.give(REPLACED), bench.transfers.give(REPLACED)]);
     assert.equal(
@@ -143,26 +147,26 @@ spec('whoever was consulted comes into the call', (it) => {
     assert.is(alone.said.slice(2).join(', '), 's2 free, end other-1');
   });
 
-  it('brings a party after his call that has gone with its address, when his dialog belonged to the other one', async () => {
+  it('sends a detached leg after its call when its dialog belonged to the other address', async () => {
     const bench = new Bench('a');
-    await bench.transfers.sendAfter('own-1', 'a');
-    assert.equal(bench.said.splice(0), ['strayLeg', 'give own-1']);
-    bench.transfers.onStray({ legId: 'own-1', home: 'a', record: {} });
+    await bench.transfers.sendDetachedLeg('own-1', 'a');
+    assert.equal(bench.said.splice(0), ['detachedLeg', 'give own-1']);
+    bench.transfers.onDetachedLeg({ legId: 'own-1', home: 'a', record: {} });
     await bench.clock.advance(1);
-    assert.equal(bench.said, [], 'his call is not here yet');
-    assert.equal(await bench.transfers.takeStrays(['own-0', 'own-1']), ['own-1']);
+    assert.equal(bench.said, [], "the leg's call has not arrived yet");
+    assert.equal(await bench.transfers.adoptDetachedLegs(['own-0', 'own-1']), ['own-1']);
     assert.equal(bench.said.splice(0), ['take own-1 to a', 'tell own-1']);
-    assert.equal(await bench.transfers.takeStrays(['own-1']), []);
+    assert.equal(await bench.transfers.adoptDetachedLegs(['own-1']), []);
     await bench.clock.advance(10_000);
     assert.equal(bench.said, []);
   });
 
-  it('lets a party hang up whose call has gone where nobody can be told, or does not miss it', async () => {
+  it('hangs up a detached leg when the partner is down or no call claims it', async () => {
     const alone = new Bench('a', false);
-    await alone.transfers.sendAfter('own-1', 'a');
+    await alone.transfers.sendDetachedLeg('own-1', 'a');
     assert.equal(alone.said, ['end own-1']);
     const unmissed = new Bench('a');
-    unmissed.transfers.onStray({ legId: 'own-1', home: 'a', record: {} });
+    unmissed.transfers.onDetachedLeg({ legId: 'own-1', home: 'a', record: {} });
     await unmissed.clock.advance(10_000);
     assert.equal(unmissed.said, ['take own-1 to a', 'end own-1']);
   });

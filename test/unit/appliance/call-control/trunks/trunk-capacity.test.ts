@@ -1,7 +1,10 @@
 import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { wayOver } from '../../../../../appliance/call-control/routing/destination-resolver.js';
-import { TrunkLines, type LinesInUse } from '../../../../../appliance/call-control/trunks/trunk-capacity.js';
+import { routeOverTrunk } from '../../../../../appliance/call-control/routing/destination-resolver.js';
+import {
+  TrunkCapacity,
+  type LinesInUse,
+} from '../../../../../appliance/call-control/trunks/trunk-capacity.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import type { TelephonyTrunk } from '../../../../../firmware-config/schema/telephony.js';
@@ -26,9 +29,9 @@ class Bench {
   readonly clock = new FakeClock();
   readonly told: LinesInUse[] = [];
   calls: CallState[] = [];
-  isPartnerThere = true;
+  isPartnerUp = true;
   down: readonly string[] = [];
-  readonly lines = new TrunkLines({
+  readonly lines = new TrunkCapacity({
     trunks,
     reserve: 1,
     clock: this.clock,
@@ -37,8 +40,8 @@ class Bench {
         [...ids].sort((a, b) => Number(this.down.includes(a)) - Number(this.down.includes(b))),
     },
     calls: () => this.calls,
-    isPartnerThere: () => this.isPartnerThere,
-    onTell: (lines) => this.told.push(lines),
+    isPartnerUp: () => this.isPartnerUp,
+    onPublish: (lines) => this.told.push(lines),
   });
 
   choose(isEmergency = false): string {
@@ -46,18 +49,18 @@ class Bench {
   }
 }
 
-spec('lines of the carriers', (it) => {
-  it('are those of the trunk, then of its backups; one that is down is tried last', () => {
+spec('trunk capacity', (it) => {
+  it('orders a trunk before its backups and tries a trunk that is down last', () => {
     const bench = new Bench();
     assert.is(bench.choose(), 'main backup last');
     bench.down = ['main'];
     assert.is(bench.choose(), 'backup last main');
   });
 
-  it('are kept free for emergencies on the trunks that take them, and on no others', () => {
+  it('reserves lines on emergency trunks only', () => {
     const bench = new Bench();
     bench.calls = [callOver('main'), callOver('main')];
-    assert.is(bench.lines.isFull('main'), true, 'one of its three is left');
+    assert.is(bench.lines.isFull('main'), true, 'one of its three lines is reserved');
     assert.is(bench.choose(), 'backup last');
     assert.is(bench.choose(true), 'backup last main');
     assert.is(bench.lines.isFull('backup'), false);
@@ -65,16 +68,16 @@ spec('lines of the carriers', (it) => {
     assert.is(bench.choose(), 'last');
   });
 
-  it('are counted over both nodes, for as long as the partner is there', () => {
+  it('counts the calls of both nodes while the partner is up', () => {
     const bench = new Bench();
     bench.calls = [callOver('main')];
     bench.lines.onPartner({ main: 1 });
     assert.is(bench.lines.isFull('main'), true);
-    bench.isPartnerThere = false;
+    bench.isPartnerUp = false;
     assert.is(bench.lines.isFull('main'), false);
   });
 
-  it('are known to be all in use since the first look that found none, until one is free', async (t) => {
+  it('reports since when a trunk has been full, until a line is free', async (t) => {
     const bench = new Bench();
     t.defer(() => {
       bench.lines.stop();
@@ -91,7 +94,7 @@ spec('lines of the carriers', (it) => {
     assert.is(bench.lines.fullSinceWallMs('backup'), undefined);
   });
 
-  it('are told to the partner when they have changed', async (t) => {
+  it('publishes its counts to the partner when they change', async (t) => {
     const bench = new Bench();
     t.defer(() => {
       bench.lines.stop();
@@ -106,12 +109,12 @@ spec('lines of the carriers', (it) => {
   });
 });
 
-spec('the way over a trunk', (it) => {
+spec('routing over a trunk', (it) => {
   const { numberPlan } = routing;
 
-  it('has numbers as its carrier wants them, of who is called and of who calls', () => {
+  it('formats the called and calling numbers as the carrier expects', () => {
     const over = (numberFormat: 'e164' | 'national') =>
-      wayOver({ ...main, numberFormat }, '+861088880000', '13800138000', numberPlan);
+      routeOverTrunk({ ...main, numberFormat }, '+861088880000', '13800138000', numberPlan);
     assert.equal(over('e164').devices, [['sip:+861088880000@10.77.0.20:5060']]);
     assert.is(over('e164').from.number, '+8613800138000');
     const national = over('national');
@@ -120,9 +123,9 @@ spec('the way over a trunk', (it) => {
     assert.equal(national.headers, { 'P-Asserted-Identity': '<sip:01065129000@localhost>' });
   });
 
-  it('shows nobody who has withheld his number, and asks the carrier for the same', () => {
+  it('keeps a withheld number anonymous and requests privacy from the carrier', () => {
     for (const caller of ['', 'anonymous']) {
-      const { from, headers } = wayOver(main, '120', caller, numberPlan);
+      const { from, headers } = routeOverTrunk(main, '120', caller, numberPlan);
       assert.is(from.number, 'anonymous');
       assert.equal(headers, { 'P-Asserted-Identity': '<sip:+861065129000@localhost>', Privacy: 'id' });
     }

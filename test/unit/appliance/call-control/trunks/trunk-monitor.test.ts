@@ -1,4 +1,4 @@
-import { TrunkWatch } from '../../../../../appliance/call-control/trunks/trunk-monitor.js';
+import { TrunkMonitor } from '../../../../../appliance/call-control/trunks/trunk-monitor.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
@@ -8,13 +8,13 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 
-spec('the watch of the trunks', (it) => {
-  it('puts a trunk behind the others after two misses, and back after one answer', async (t) => {
+spec('trunk monitor', (it) => {
+  it('moves a trunk to the end after two misses and restores it after one response', async (t) => {
     const clock = new FakeClock();
     const asked: string[] = [];
     let main = 200;
     let isUntrusted = false;
-    const watch = new TrunkWatch({
+    const watch = new TrunkMonitor({
       trunks: telephony.trunks,
       signalling: {
         probe: (uri) => {
@@ -36,7 +36,7 @@ spec('the watch of the trunks', (it) => {
     assert.equal(asked, ['sip:10.77.0.20:5060', 'sip:10.77.0.20:5070']);
     main = 408;
     await clock.advance(everyMs);
-    assert.is(order(), 'main backup', 'one miss is none');
+    assert.is(order(), 'main backup', 'a single miss is tolerated');
     await clock.advance(everyMs);
     assert.is(order(), 'backup main');
     assert.equal(
@@ -45,16 +45,16 @@ spec('the watch of the trunks', (it) => {
     );
     main = 486;
     await clock.advance(everyMs);
-    assert.is(order(), 'main backup', 'whatever it says, it is there');
+    assert.is(order(), 'main backup', 'any other response counts as alive');
     assert.is(watch.list()[0]?.isUntrusted, false);
     [main, isUntrusted] = [503, true];
     await clock.advance(everyMs);
     assert.ok(watch.list()[0]?.isUntrusted, 'the reason is known at the first miss');
   });
 
-  it('asks no carrier that is never to be asked', async () => {
+  it('does not probe a trunk for which probing is disabled', async () => {
     const clock = new FakeClock();
-    const watch = new TrunkWatch({
+    const watch = new TrunkMonitor({
       trunks: telephony.trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 })),
       signalling: { probe: () => Promise.reject(new Error('it was asked')) },
       clock,

@@ -19,7 +19,7 @@ class Bench {
   readonly sent: OutgoingRegistration[] = [];
   readonly registrar: TrunkRegistrar;
   answer = { status: 200, expiresSeconds: 120 };
-  isIsland = false;
+  isIsolated = false;
 
   constructor(transport: (typeof telephony.trunks)[number]['transport'] = 'udp') {
     this.registrar = new TrunkRegistrar({
@@ -28,7 +28,7 @@ class Bench {
       clock: this.clock,
       newCallId: () => 'id',
       credentialsOf: () => undefined,
-      isIsland: () => Promise.resolve(this.isIsland),
+      isIsolated: () => Promise.resolve(this.isIsolated),
       addresses: new Map([
         ['a', '10.77.0.11'],
         ['b', '10.77.0.12'],
@@ -52,8 +52,8 @@ class Bench {
   }
 }
 
-spec('registrations at carriers', (it) => {
-  it('are made for the addresses that are here, once each, and again when half of the time is over', async () => {
+spec('trunk registration', (it) => {
+  it('registers each held address once and refreshes at half the expiry', async () => {
     const bench = new Bench();
     for (let count = 0; count < 3; count += 1) bench.registrar.setHeld('a', true);
     assert.is(await bench.pass(0), '10.77.0.11:5060 2');
@@ -70,13 +70,13 @@ spec('registrations at carriers', (it) => {
     );
   });
 
-  it('name the port at which that transport is heard', async () => {
+  it("uses the listening port of the trunk's transport", async () => {
     const bench = new Bench('tls');
     bench.registrar.setHeld('a', true);
     assert.is(await bench.pass(0), '10.77.0.11:5061;transport=tls 2');
   });
 
-  it('are not made any more when the address has gone to the partner', async () => {
+  it('stops when the address has moved to the partner', async () => {
     const bench = new Bench();
     bench.registrar.setHeld('a', true);
     await bench.pass(0);
@@ -85,7 +85,7 @@ spec('registrations at carriers', (it) => {
     assert.equal(bench.registrar.list(), []);
   });
 
-  it('are for as long as a carrier wants them that finds our time too brief', async () => {
+  it("retries with the carrier's minimum expiry after a 423", async () => {
     const bench = new Bench();
     bench.answer = { status: 423, expiresSeconds: 3600 };
     bench.registrar.setHeld('a', true);
@@ -94,10 +94,10 @@ spec('registrations at carriers', (it) => {
       bench.sent.map(({ expiresSeconds }) => expiresSeconds),
       [600, 3600],
     );
-    assert.is(bench.registrar.list()[0]?.lastStatus, 423, 'it is not satisfied with that either');
+    assert.is(bench.registrar.list()[0]?.lastStatus, 423, 'the carrier rejects the longer expiry too');
   });
 
-  it('are tried again, ever more seldom, and at least every two minutes', async () => {
+  it('retries with exponential backoff of at most two minutes', async () => {
     const bench = new Bench();
     bench.answer = { status: 403, expiresSeconds: 0 };
     bench.registrar.setHeld('a', true);
@@ -112,16 +112,16 @@ spec('registrations at carriers', (it) => {
     assert.is((await bench.pass(9999)) + (await bench.pass(1)), '10.77.0.11:5060 20');
   });
 
-  it('are not made by a node that may not do everything, and a moment after it may', async () => {
+  it('waits while the node is isolated and registers soon afterwards', async () => {
     const bench = new Bench();
-    bench.isIsland = true;
+    bench.isIsolated = true;
     bench.registrar.setHeld('a', true);
     assert.is(await bench.pass(60_000), '');
-    bench.isIsland = false;
+    bench.isIsolated = false;
     assert.is(await bench.pass(2000), '10.77.0.11:5060 2');
   });
 
-  it('are none for a carrier that wants none', async () => {
+  it('skips trunks that need no registration', async () => {
     const bench = new Bench();
     bench.registrar.setHeld('a', true);
     await bench.clock.advance(0);

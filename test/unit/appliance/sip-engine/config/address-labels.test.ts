@@ -1,17 +1,17 @@
-import { placeListens } from '../../../../../appliance/sip-engine/config/address-labels.js';
+import { resolveListens } from '../../../../../appliance/sip-engine/config/address-labels.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const any = { protocol: 'udp', address: '*', port: 5060, localNets: [] } as const;
 
-spec('every address of the machine', (it) => {
-  const place = (...listens: Parameters<typeof placeListens>[0]): string[] =>
-    placeListens(
+spec('wildcard listen address', (it) => {
+  const place = (...listens: Parameters<typeof resolveListens>[0]): string[] =>
+    resolveListens(
       listens,
       [{ id: 'A', address: '192.0.2.9' }],
       ['127.0.0.1', '192.0.2.1', 'fe80::1', '::1'],
     ).map(({ protocol, address, port, addressId }) => `${protocol} ${address} ${String(port)} ${addressId}`);
 
-  it('is each of them, with the service addresses that may come, without those of one link only', () => {
+  it('expands to all local and service addresses except link-local ones', () => {
     assert.equal(place(any), [
       'udp 192.0.2.9 5060 A',
       'udp 127.0.0.1 5060 x0',
@@ -20,7 +20,7 @@ spec('every address of the machine', (it) => {
     ]);
   });
 
-  it('leaves out what is there by itself', () => {
+  it('skips an address that has its own listen entry', () => {
     const placed = place(
       any,
       { ...any, address: '192.0.2.1' },

@@ -22,12 +22,12 @@ function parse(argv: readonly string[], files: Files = {}, environment: Files = 
   });
 }
 
-/** With the file's fields, a secret and a listen. */
+/** Parses a config file with the given fields, plus the required secret and listen address. */
 function parseFile(fields: object, ...argv: readonly string[]): EngineConfig {
   return parse([...LEAST, '--config', 'c', ...argv], { c: JSON.stringify(fields) });
 }
 
-/** The lines with what is wrong. */
+/** Returns the problem lines of the configuration error that `run` throws, or an empty list. */
 function problemsOf(run: () => unknown): string[] {
   try {
     run();
@@ -50,8 +50,8 @@ function assertProblems(problems: readonly string[], ...patterns: readonly RegEx
   for (const [index, pattern] of patterns.entries()) assert.match(problems[index] ?? '', pattern);
 }
 
-spec('the configuration of the engine: defaults and files', (it) => {
-  it('needs a secret and a place to listen, and has a default for everything else', () => {
+spec('engine configuration: defaults and files', (it) => {
+  it('requires a secret and a listen address and has defaults for everything else', () => {
     const config = parse(LEAST);
     assert.equal(config, {
       control: [{ address: '127.0.0.1', port: 9022 }],
@@ -78,13 +78,13 @@ spec('the configuration of the engine: defaults and files', (it) => {
     });
   });
 
-  it('is frozen to the last list', () => {
+  it('is deeply frozen', () => {
     const config = parse(LEAST);
     assert.throws(() => (config.listen as unknown[]).push(1), /not extensible/);
     assert.throws(() => ((config.timers as { t1Ms: number }).t1Ms = 1), /read only/);
   });
 
-  it('takes every field from a file', () => {
+  it('reads every field from a file', () => {
     const config = parseFile({
       tls: { keyFile: 'k', certFile: 'c', caFile: 'a', ticketKeysFile: 't', rejectUnauthorized: false },
       control: ['[::1]:0', { address: 'engine.example', port: 9023, tls: { keyFile: 'x', certFile: 'y' } }],
@@ -127,10 +127,10 @@ spec('the configuration of the engine: defaults and files', (it) => {
     assert.equal(config.continuity?.partner, { host: 'fd00::2', port: 1 });
     assert.is(config.continuity?.heldMs, 30);
     assert.is(config.continuity?.generation, 7);
-    assert.is(config.mtu, 1300, 'null is the default');
+    assert.is(config.mtu, 1300, 'null selects the default');
   });
 
-  it('lets the command line win over the file, field by field, and a list replace a list', () => {
+  it('lets the command line override the file field by field, replacing whole lists', () => {
     const file = {
       mtu: 1200,
       tls: { keyFile: 'k', certFile: 'c' },
@@ -142,7 +142,7 @@ spec('the configuration of the engine: defaults and files', (it) => {
     assert.is(config.listen.length, 1);
   });
 
-  it('tells all problems at once, each with its field or option and what to write', () => {
+  it('reports all problems at once, each with its field or option and the fix', () => {
     const problems = fileProblems(
       { mtuu: 1, timers: { t1: 5, t2Ms: '4' }, natDetection: 'yes', sessionTimers: { minSe: 10 } },
       '--mtu',
@@ -162,7 +162,7 @@ spec('the configuration of the engine: defaults and files', (it) => {
     );
   });
 
-  it('refuses what is of the wrong kind wherever it stands', () => {
+  it('rejects values of the wrong type at any depth', () => {
     assertProblems(
       fileProblems({ limits: [], requestHandlers: {}, digest: 5, log: { level: 'loud' }, control: [5] }),
       /^control\[0\]: 5 is no object/,
@@ -180,7 +180,7 @@ spec('the configuration of the engine: defaults and files', (it) => {
     );
   });
 
-  it('says when a file is missing or no JSON, without judging what may stand in it', () => {
+  it('reports a missing or non-JSON file without follow-on errors about its fields', () => {
     assertProblems(
       problemsOf(() => parse(['--config', 'gone', '--mtus', '5'])),
       /^--mtus: .*--mtu\?/,
@@ -194,19 +194,19 @@ spec('the configuration of the engine: defaults and files', (it) => {
     }
   });
 
-  it('knows no field by the name of something every object has', () => {
+  it('does not treat Object.prototype members as fields or options', () => {
     const c = '{"__proto__": {"mtu": 5}, "constructor": 1, "toString": 2}';
     assert.is(problemsOf(() => parse([...LEAST, '--config', 'c'], { c })).length, 3);
     assert.match(problemsOf(() => parse([...LEAST, '--toString']))[0] ?? '', /no such option/);
   });
 });
 
-spec('the secret of the control port', (it) => {
+spec('control port secret', (it) => {
   const listen = LEAST.slice(2);
   const secretOf = (argv: readonly string[], files: Files = {}, environment: Files = {}): string =>
     parse([...listen, ...argv], files, environment).secret;
 
-  it('comes from the command line, a file, the environment or the configuration, in this order', () => {
+  it('is taken from the command line, a file, the environment or the config file, in that order', () => {
     const files = { s: 'of-file\n', c: '{"secret":"of-config"}', d: '{"secretFile":"s"}' };
     const environment = { WARDLINE_SIP_SECRET: 'of-environment' };
     assert.is(secretOf(['--secret', 'a', '--config', 'c'], files, environment), 'a');
@@ -216,7 +216,7 @@ spec('the secret of the control port', (it) => {
     assert.is(secretOf(['--config', 'd'], files), 'of-file');
   });
 
-  it('is refused when there is none, or one that no application could say', () => {
+  it('is rejected if missing or if the control protocol cannot carry it', () => {
     const none = /there is none, and everybody could command the engine/;
     assertProblems(
       problemsOf(() => secretOf([])),
@@ -236,7 +236,7 @@ spec('the secret of the control port', (it) => {
     );
   });
 
-  it('is given once', () => {
+  it('may be given only once', () => {
     assertProblems(
       problemsOf(() => secretOf(['--secret', 'a', '--secret-file', 's'], { s: 'b' })),
       /^--secret-file: there is a secret besides/,
@@ -247,26 +247,26 @@ spec('the secret of the control port', (it) => {
     );
   });
 
-  it('is told as unreadable only, when its file is', () => {
+  it('reports an unreadable secret file as the only problem', () => {
     assertProblems(
       problemsOf(() => secretOf(['--secret-file', 's'])),
       /^--secret-file: "s" cannot be read: ENOENT/,
     );
   });
 
-  it('is never shown', () => {
-    const told = [
+  it('never appears in error messages', () => {
+    const reported = [
       problemsOf(() => secretOf(['--secrte', 'HIDDEN'])),
       problemsOf(() => secretOf(['--secret', 'S', 'HIDDEN'])),
       problemsOf(() => secretOf(['--secret', 'HIDDEN|', '--secret=HIDDEN'])),
       problemsOf(() => secretOf(['--config', 'c'], { c: '{"secret": 471147}' })),
     ].flat();
-    assert.is(told.length, 5, told.join('\n'));
-    assert.not.match(told.join('\n'), /HIDDEN|471147/);
+    assert.is(reported.length, 5, reported.join('\n'));
+    assert.not.match(reported.join('\n'), /HIDDEN|471147/);
   });
 });
 
-spec('where the engine listens', (it) => {
+spec('listen addresses', (it) => {
   const parseListens = (...argv: readonly string[]): string[] =>
     parse(['--secret', 'S', ...argv]).listen.map(
       ({ protocol, address, port, addressId, externalAddress, localNets }) =>
@@ -274,7 +274,7 @@ spec('where the engine listens', (it) => {
     );
   const files = ['--key-file', 'k', '--cert-file', 'c'];
 
-  it('is said by protocol, address and port, IPv6 in brackets', () => {
+  it('parses protocol, address and port, with IPv6 in brackets', () => {
     const argv = [
       '--listen',
       'udp:[::1]:5060',
@@ -286,7 +286,7 @@ spec('where the engine listens', (it) => {
     assert.equal(parseListens(...argv), ['udp ::1 5060 x0', 'tcp 192.0.2.1 0 x1', 'tls * 5061']);
   });
 
-  it('has the id of the service address it is on, and one of its own elsewhere', () => {
+  it('assigns the service address ID, or a generated ID for other addresses', () => {
     const argv = ['--service-address', 'A=192.0.2.1', '--service-address', 'B6=2001:DB8:0::2'];
     const listens = [
       'udp:192.0.2.1:5060',
@@ -304,7 +304,7 @@ spec('where the engine listens', (it) => {
     ]);
   });
 
-  it('may be written as drachtio-server has it', () => {
+  it('accepts the --contact syntax of drachtio-server', () => {
     const argv = [
       '--contact',
       'sip:*;transport=udp',
@@ -331,7 +331,7 @@ spec('where the engine listens', (it) => {
     assert.equal(parseListens('--contact', 'sip:0.0.0.0'), ['udp * 5060', 'tcp * 5060']);
   });
 
-  it('has its control port as drachtio-server writes it', () => {
+  it('accepts the control port options of drachtio-server', () => {
     const control = (...argv: readonly string[]): unknown => parse([...LEAST, ...argv]).control;
     assert.equal(control('--port', '9000'), [{ address: '127.0.0.1', port: 9000 }]);
     assert.equal(control('--address', '::1', '--tls-port', '9023', ...files), [
@@ -339,9 +339,9 @@ spec('where the engine listens', (it) => {
     ]);
   });
 
-  it('is refused when it is no place where anything could answer', () => {
-    const told = (...argv: readonly string[]): string[] => problemsOf(() => parseListens(...argv));
-    assertProblems(told(), /^listen: there is none/);
+  it('rejects invalid, unusable and duplicate listen addresses', () => {
+    const reported = (...argv: readonly string[]): string[] => problemsOf(() => parseListens(...argv));
+    assertProblems(reported(), /^listen: there is none/);
     for (const wrong of [
       '5060',
       'udp:::1:5060',
@@ -350,27 +350,33 @@ spec('where the engine listens', (it) => {
       'ws:127.0.0.1:80',
       'udp:*:',
     ])
-      assertProblems(told('--listen', wrong), /^--listen: ".*" is no socket\. Write udp:ADDRESS:PORT/);
-    assertProblems(told('--listen', 'udp:name.example:5060'), /^--listen: it is no numeric address/);
+      assertProblems(reported('--listen', wrong), /^--listen: ".*" is no socket\. Write udp:ADDRESS:PORT/);
+    assertProblems(reported('--listen', 'udp:name.example:5060'), /^--listen: it is no numeric address/);
     assertProblems(
-      told('--listen', 'udp:0.0.0.0:5060'),
+      reported('--listen', 'udp:0.0.0.0:5060'),
       /^--listen: 0\.0\.0\.0 is no address that can answer\. Write \*/,
     );
-    assertProblems(told('--listen', 'tls:127.0.0.1:5061'), /^--listen: tls needs a key and a certificate/);
-    assertProblems(told('--contact', 'sip:127.0.0.1;transport=wss'), /^--contact: .* is no socket/);
     assertProblems(
-      told('--listen', 'udp:[::1]:1', '--listen', 'udp:[0::1]:1'),
+      reported('--listen', 'tls:127.0.0.1:5061'),
+      /^--listen: tls needs a key and a certificate/,
+    );
+    assertProblems(reported('--contact', 'sip:127.0.0.1;transport=wss'), /^--contact: .* is no socket/);
+    assertProblems(
+      reported('--listen', 'udp:[::1]:1', '--listen', 'udp:[0::1]:1'),
       /^--listen: it is there already/,
     );
-    assertProblems(told(...LEAST.slice(2), '--external-ip', 'x'), /^--external-ip: it is no numeric address/);
     assertProblems(
-      told('--external-ip', '192.0.2.1', ...LEAST.slice(2)),
+      reported(...LEAST.slice(2), '--external-ip', 'x'),
+      /^--external-ip: it is no numeric address/,
+    );
+    assertProblems(
+      reported('--external-ip', '192.0.2.1', ...LEAST.slice(2)),
       /^--external-ip: it has nothing to be about/,
     );
   });
 
-  it('refuses service addresses that could not be told apart', () => {
-    const told = (...texts: readonly string[]): string[] =>
+  it('rejects malformed and duplicate service addresses', () => {
+    const reported = (...texts: readonly string[]): string[] =>
       problemsOf(() =>
         parseListens(...LEAST.slice(2), ...texts.flatMap((text) => ['--service-address', text])),
       );
@@ -382,14 +388,14 @@ spec('where the engine listens', (it) => {
       '192.0.2.1',
       `${'a'.repeat(17)}=::1`,
     ])
-      assertProblems(told(wrong), /^--service-address: .*Write ID=ADDRESS/);
-    assertProblems(told('A=192.0.2.1', 'A=192.0.2.2'), /its id or its address/);
-    assertProblems(told('A=::1', 'B=0::1'), /its id or its address/);
+      assertProblems(reported(wrong), /^--service-address: .*Write ID=ADDRESS/);
+    assertProblems(reported('A=192.0.2.1', 'A=192.0.2.2'), /its id or its address/);
+    assertProblems(reported('A=::1', 'B=0::1'), /its id or its address/);
   });
 });
 
-spec('the rest of the command line', (it) => {
-  it('has the names that drachtio-server gives to log levels, handlers and metrics', () => {
+spec('other command-line options', (it) => {
+  it('accepts the drachtio-server names for log levels, handlers and metrics', () => {
     const config = parse([
       ...LEAST,
       '--loglevel',
@@ -413,17 +419,17 @@ spec('the rest of the command line', (it) => {
     assert.equal(config.limits.trustedSources, ['10.0.0.0/8']);
   });
 
-  it('refuses options without their value, flags with one, and words that belong to nothing', () => {
-    const told = (...argv: readonly string[]): string[] => problemsOf(() => parse([...LEAST, ...argv]));
-    assertProblems(told('--mtu'), /^--mtu: it needs a value\. Write --mtu BYTES\.$/);
-    assertProblems(told('--mtu', '--no-cdrs'), /^--mtu: it needs a value/);
-    assertProblems(told('--no-cdrs=true'), /^--no-cdrs: it takes no value/);
-    assertProblems(told('start'), /^argument 5: it belongs to no option/);
-    assertProblems(told('--daemon'), /^--daemon: there is no such option\. Leave it out\.$/);
-    assertProblems(told('--http-method', 'POST'), /^--http-handler: it is missing/);
+  it('rejects an option without a value, a flag with a value and a positional argument', () => {
+    const reported = (...argv: readonly string[]): string[] => problemsOf(() => parse([...LEAST, ...argv]));
+    assertProblems(reported('--mtu'), /^--mtu: it needs a value\. Write --mtu BYTES\.$/);
+    assertProblems(reported('--mtu', '--no-cdrs'), /^--mtu: it needs a value/);
+    assertProblems(reported('--no-cdrs=true'), /^--no-cdrs: it takes no value/);
+    assertProblems(reported('start'), /^argument 5: it belongs to no option/);
+    assertProblems(reported('--daemon'), /^--daemon: there is no such option\. Leave it out\.$/);
+    assertProblems(reported('--http-method', 'POST'), /^--http-handler: it is missing/);
   });
 
-  it('refuses rules that contradict each other', () => {
+  it('rejects contradictory or incomplete settings', () => {
     const twice = [
       { method: 'INVITE', url: 'http://a/' },
       { method: 'INVITE', url: 'http://b/' },
@@ -440,22 +446,22 @@ spec('the rest of the command line', (it) => {
       /^digest\.realm: it has a quote/,
       /^digest\.credentialsFile: it is missing/,
     );
-    const told = fileProblems({ requestHandlers: [{ method: 'invite', url: 'ftp://u:HIDDEN@h/' }] });
-    assertProblems(told, /\[0\]\.method: it is no SIP method/, /\[0\]\.url: it is no URL of a handler/);
-    assert.not.match(told.join(), /HIDDEN/);
+    const reported = fileProblems({ requestHandlers: [{ method: 'invite', url: 'ftp://u:HIDDEN@h/' }] });
+    assertProblems(reported, /\[0\]\.method: it is no SIP method/, /\[0\]\.url: it is no URL of a handler/);
+    assert.not.match(reported.join(), /HIDDEN/);
   });
 
-  it('is told by --help, every option on a line', () => {
+  it('lists each option on its own line in --help', () => {
     assert.ok(wantsHelp(['--secret', 'S', '--help']));
     assert.not.ok(wantsHelp(LEAST));
     for (const line of ['--secret-file FILE', '--listen PROTOCOL:ADDRESS:PORT', '--disable-nat-detection'])
       assert.ok(ENGINE_HELP.includes(`\n  ${line} `), line);
   });
 
-  it('is explained in docs/sip-engine.md, option by option and default by default', () => {
+  it('documents every option and default in docs/sip-engine.md', () => {
     const document = readFileSync(join(projectRoot, 'docs/sip-engine.md'), 'utf8');
     for (const [, option] of ENGINE_HELP.matchAll(/^ {2}(--[a-z-]+)/gm))
-      assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not there`);
+      assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not documented`);
     const { limits, timers } = parse(LEAST);
     for (const [name, value] of [...Object.entries(limits), ...Object.entries(timers)])
       if (typeof value === 'number')

@@ -5,7 +5,7 @@ import { assert, spec } from '../../../../support/spec.js';
 interface Rig {
   readonly clock: FakeClock;
   readonly sender: PacedSender;
-  /** What ran, and when. */
+  /** The jobs that ran, with their times. */
   readonly ran: { readonly name: string; readonly atMs: number }[];
   readonly errors: unknown[];
   readonly add: (name: string, priority?: number, bornMs?: number) => () => void;
@@ -25,8 +25,8 @@ function names(rig: Rig): string {
   return rig.ran.map(({ name }) => name).join(' ');
 }
 
-spec('the paced sender', (it) => {
-  it('sends ten per 10 ms, the first ones without delay', async () => {
+spec('PacedSender', (it) => {
+  it('runs ten jobs per 10 ms, the first ten immediately', async () => {
     const rig = makeRig();
     for (let count = 0; count < 25; count += 1) rig.add(String(count));
     await rig.clock.advance(9);
@@ -40,7 +40,7 @@ spec('the paced sender', (it) => {
     assert.is(rig.clock.pendingTimers, 0);
   });
 
-  it('keeps to it in any span, however jobs arrive', async (t) => {
+  it('keeps the rate limit in every window for any arrival pattern', async (t) => {
     const rig = makeRig();
     for (let count = 0; count < 400; count += 1) {
       rig.add(String(count));
@@ -54,7 +54,7 @@ spec('the paced sender', (it) => {
     });
   });
 
-  it('sends by urgency, then age, then in the order they came', async () => {
+  it('orders jobs by priority, then age, then arrival', async () => {
     const rig = makeRig(1);
     rig.add('young', 1, 200);
     rig.add('old', 1, 100);
@@ -66,7 +66,7 @@ spec('the paced sender', (it) => {
     assert.is(names(rig), 'emergency emergency-later old old-too young');
   });
 
-  it('does not send what was cancelled, and uses its place for the next', async () => {
+  it('skips a cancelled job and gives its slot to the next', async () => {
     const rig = makeRig(1);
     const cancelFirst = rig.add('first');
     const cancelSecond = rig.add('second');
@@ -80,7 +80,7 @@ spec('the paced sender', (it) => {
     assert.is(names(rig), 'first third');
   });
 
-  it('goes on after a job that failed, and runs what a job adds', async () => {
+  it('continues after a job throws, and runs jobs added by a job', async () => {
     const rig = makeRig(2);
     rig.sender.add({
       priority: 0,
@@ -97,7 +97,7 @@ spec('the paced sender', (it) => {
     assert.is(rig.clock.pendingTimers, 0);
   });
 
-  it('forgets everything when told, and works again afterwards', async () => {
+  it('drops all jobs on clear() and remains usable', async () => {
     const rig = makeRig(1);
     rig.add('first');
     rig.add('second');

@@ -1,6 +1,6 @@
 import {
   ApplicationRouter,
-  refusalStatus,
+  noApplicationStatus,
   type Application,
 } from '../../../../../appliance/sip-engine/control/application-router.js';
 import { assert, spec } from '../../../../support/spec.js';
@@ -25,31 +25,31 @@ function turns(
   return Array.from({ length: count }, () => router.findApplication(wanted)?.id ?? '-').join('');
 }
 
-spec('the router of applications', (it) => {
-  it('new requests go round', () => {
+spec('ApplicationRouter', (it) => {
+  it('distributes new requests round-robin', () => {
     assert.is(turns(routerWith(app('a'), app('b'), app('c')), 7, INVITE), 'abcabca');
   });
 
-  it('only who routed the method has a turn, and each method has a round of its own', () => {
+  it('keeps a separate rotation per method, among the applications that route it', () => {
     const router = routerWith(app('a', [], ['invite', 'info']), app('b', [], ['info']), app('c'));
     assert.is(turns(router, 3, INVITE), 'aca');
     assert.is(turns(router, 3, { verb: 'info' }), 'aba');
     assert.is(turns(router, 1, { verb: 'bye' }), '-');
   });
 
-  it('a tag chooses among those who have it', () => {
+  it('selects only applications that have the requested tag', () => {
     const router = routerWith(app('a', ['x']), app('b', ['x', 'y']), app('c', ['x'], []), app('d'));
     assert.is(turns(router, 3, { verb: 'invite', tag: 'x' }), 'aba');
     assert.is(turns(router, 2, { verb: 'invite', tag: 'y' }), 'bb');
     assert.is(turns(router, 1, { verb: 'invite', tag: 'z' }), '-');
   });
 
-  it('nobody there is 503, nobody with the tag is 480', () => {
-    assert.is(refusalStatus(INVITE), 503);
-    assert.is(refusalStatus({ verb: 'invite', tag: 'x' }), 480);
+  it('rejects with 503 if no application is available, or 480 if none has the tag', () => {
+    assert.is(noApplicationStatus(INVITE), 503);
+    assert.is(noApplicationStatus({ verb: 'invite', tag: 'x' }), 480);
   });
 
-  it('who goes is skipped, and nobody else loses a turn', () => {
+  it('skips a removed application without disturbing the rotation', () => {
     const [a, b, c] = [app('a'), app('b'), app('c')];
     const router = routerWith(a, b, c);
     assert.is(turns(router, 1, INVITE), 'a');
@@ -62,7 +62,7 @@ spec('the router of applications', (it) => {
     assert.is(turns(router, 3, INVITE), 'dcd');
   });
 
-  it('a transaction has its owner until it is closed', () => {
+  it('keeps the owner of a transaction until it is closed', () => {
     const a = app('a');
     const router = routerWith(a);
     router.openTransaction('t', a, INVITE);
@@ -72,7 +72,7 @@ spec('the router of applications', (it) => {
     assert.is(router.findTransactionOwner('never'), undefined);
   });
 
-  it('what an application that dies leaves behind is listed by kind', () => {
+  it('lists the requests, transactions and dialogs of a removed application', () => {
     const [a, b] = [app('a', ['x']), app('b')];
     const router = routerWith(a, b);
     router.openTransaction('pending', a, INVITE);
@@ -93,7 +93,7 @@ spec('the router of applications', (it) => {
     assert.equal(router.waitingRequests, ['pending']);
   });
 
-  it('a pending INVITE goes to another application at once', () => {
+  it('reassigns a pending INVITE to another application immediately', () => {
     const [a, b] = [app('a'), app('b')];
     const router = routerWith(a, b);
     router.openTransaction('t', a, INVITE);
@@ -101,10 +101,10 @@ spec('the router of applications', (it) => {
     assert.is(router.findSuccessor('t'), b);
     assert.is(router.findTransactionOwner('t'), b);
     assert.equal(router.waitingRequests, []);
-    assert.is(router.findSuccessor('t'), undefined, 'it has an owner now');
+    assert.is(router.findSuccessor('t'), undefined, 'the transaction already has an owner');
   });
 
-  it('a pending INVITE waits for an application that comes later, with its tag', () => {
+  it('holds a pending INVITE until an application with its tag connects', () => {
     const a = app('a', ['x']);
     const router = routerWith(a, app('b'));
     router.openTransaction('t', a, { verb: 'invite', tag: 'x' });
@@ -116,7 +116,7 @@ spec('the router of applications', (it) => {
     assert.is(router.findSuccessor('t'), again);
   });
 
-  it('an INVITE that was cancelled while it waited is forgotten', () => {
+  it('drops a waiting INVITE that is cancelled', () => {
     const a = app('a');
     const router = routerWith(a);
     router.openTransaction('t', a, INVITE);
@@ -127,7 +127,7 @@ spec('the router of applications', (it) => {
     assert.is(router.findSuccessor('t'), undefined);
   });
 
-  it('a dialog belongs to its application, not to others with the same tag', () => {
+  it('binds a dialog to its application, not to others with the same tag', () => {
     const [a, b] = [app('a', ['x']), app('b', ['x'])];
     const router = routerWith(a, b);
     router.bindDialog('d', b);
@@ -137,28 +137,28 @@ spec('the router of applications', (it) => {
     assert.is(router.findDialogOwner('d'), undefined);
   });
 
-  it('an orphaned dialog goes to the next connection that has all of its tags, and stays there', () => {
+  it('assigns an orphaned dialog permanently to the next connection that has all of its tags', () => {
     const a = app('a', ['x', 'y']);
     const router = routerWith(a, app('b', ['x']), app('c'));
     router.bindDialog('d', a);
     router.remove(a);
     assert.is(router.findDialogOwner('d'), undefined);
     assert.equal(router.orphansOf('y'), ['d']);
-    // An application that only calls out has no routes, and gets its dialogs back all the same.
+    // An application that only makes outgoing calls has no routes, but must still get its dialogs back.
     const again = app('d', ['y', 'z', 'x'], []);
     router.add(again);
     router.add(app('e', ['x', 'y']));
     assert.is(router.findDialogOwner('d'), again);
     assert.is(router.findDialogOwner('d'), again);
-    // It got a message of the dialog before it had asked for it: it has to find it all the same.
+    // The application received an in-dialog message before it listed the orphans, so the dialog must stay listed.
     assert.equal(router.orphansOf('y'), ['d']);
-    assert.equal(router.findDialogTags('d'), ['x', 'y'], 'the tags it was made under stay');
+    assert.equal(router.findDialogTags('d'), ['x', 'y'], 'the original tags are kept');
     router.adoptDialog('d', again);
     assert.equal(router.orphansOf('y'), []);
-    assert.equal(router.findDialogTags('d'), ['y', 'z', 'x'], 'until somebody adopts it');
+    assert.equal(router.findDialogTags('d'), ['y', 'z', 'x'], 'adoption replaces the tags');
   });
 
-  it('the dialogs of an application without tags go to one that takes calls and has none', () => {
+  it('assigns dialogs of an untagged application to an untagged one that routes INVITE', () => {
     const a = app('a');
     const router = routerWith(a, app('b', ['x']), app('c', [], ['info']));
     router.bindDialog('d', a);
@@ -170,14 +170,14 @@ spec('the router of applications', (it) => {
     assert.is(router.findDialogOwner('d'), again);
   });
 
-  it('many orphans are spread over the twins', () => {
+  it('spreads orphaned dialogs over applications with the same tags', () => {
     const router = routerWith(app('a', ['x']), app('b', ['x']));
     for (const id of ['1', '2', '3', '4']) router.restoreDialog(id, ['x']);
     const owners = ['1', '2', '3', '4'].map((id) => router.findDialogOwner(id)?.id);
     assert.equal(owners, ['a', 'b', 'a', 'b']);
   });
 
-  it('a dialog of the partner node is an orphan with the tags it had there', () => {
+  it('restores a dialog from the partner node as an orphan with its original tags', () => {
     const router = routerWith();
     router.restoreDialog('d', ['x']);
     assert.equal(router.orphansOf('x'), ['d']);
@@ -186,7 +186,7 @@ spec('the router of applications', (it) => {
     assert.is(router.findDialogTags('unknown'), undefined);
   });
 
-  it('an application that asks for a dialog gets it, if it is known', () => {
+  it('lets an application adopt a known dialog only', () => {
     const [a, b] = [app('a', ['x']), app('b')];
     const router = routerWith(a, b);
     router.restoreDialog('d', ['x']);
@@ -197,7 +197,7 @@ spec('the router of applications', (it) => {
     assert.is(router.findDialogOwner('unknown'), undefined);
   });
 
-  it('a dialog survives one application after the other', () => {
+  it('keeps a dialog across successive applications', () => {
     const router = routerWith();
     router.restoreDialog('d', ['x']);
     for (const id of ['a', 'b', 'c']) {
@@ -208,7 +208,7 @@ spec('the router of applications', (it) => {
     }
   });
 
-  it('thousands of dialogs are orphaned and found again without delay', () => {
+  it('orphans and reassigns 20,000 dialogs within the CPU budget', () => {
     const a = app('a', ['x']);
     const router = routerWith(a);
     for (let index = 0; index < 20_000; index += 1) router.bindDialog(`d${String(index)}`, a);
@@ -219,7 +219,7 @@ spec('the router of applications', (it) => {
     assert.ok(process.cpuUsage(started).user < 2_000_000);
   });
 
-  it('the applications are listed in the order they came', () => {
+  it('lists applications in connection order', () => {
     const router = routerWith(app('b'), app('a'));
     assert.equal(
       router.applications.map(({ id }) => id),

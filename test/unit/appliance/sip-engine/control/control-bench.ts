@@ -1,4 +1,4 @@
-/** A control server with virtual time, and applications as raw sockets, for the tests of this folder. */
+/** Test helpers for this folder: a control server on virtual time, and applications simulated by raw sockets. */
 import { connect, type Socket } from 'node:net';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
@@ -21,16 +21,16 @@ export interface Bench {
   readonly server: ControlServer;
   readonly clock: FakeClock;
   readonly port: number;
-  /** What the handlers were told, in order. */
+  /** The handler calls, in order. */
   readonly told: string[];
-  /** Everything that was logged, as text. */
+  /** All log lines. */
   readonly logged: string[];
   readonly connect: () => Promise<Client>;
-  /** Connected and authenticated, with these routes. */
+  /** Returns a client that has connected, authenticated and registered the given routes. */
   readonly application: (tags?: string, ...routes: string[]) => Promise<Client>;
 }
 
-/** An application as raw as can be: a socket and the payloads that came. */
+/** A minimal application: a socket and the payloads received on it. */
 export class Client {
   readonly socket: Socket;
   readonly payloads: string[] = [];
@@ -46,21 +46,21 @@ export class Client {
     });
   }
 
-  say(...payloads: string[]): void {
+  send(...payloads: string[]): void {
     this.socket.write(payloads.map((one) => `${String(Buffer.byteLength(one))}#${one}`).join(''));
   }
 
-  /** What followed the message id in each payload. */
+  /** The received payloads without their leading message IDs. */
   get answers(): string[] {
     return this.payloads.map((payload) => payload.slice(37));
   }
 
-  async gets(count: number): Promise<string[]> {
+  async waitForAnswers(count: number): Promise<string[]> {
     await waitFor(`${String(count)} payloads`, () => this.payloads.length >= count, { intervalMs: 2 });
     return this.answers;
   }
 
-  async closes(): Promise<string[]> {
+  async waitForClose(): Promise<string[]> {
     await waitFor('the connection to be closed', () => this.isClosed, { intervalMs: 2 });
     return this.answers;
   }
@@ -98,8 +98,8 @@ export async function bench(t: TestContext, changes: Partial<ControlServerOption
   const connectOne = (): Promise<Client> => openClient(t, port);
   const application = async (tags = '', ...routes: string[]): Promise<Client> => {
     const client = await connectOne();
-    client.say(`i|authenticate|cymru|${tags}`, ...routes.map((verb) => `i|route|${verb}`));
-    await client.gets(1 + routes.length);
+    client.send(`i|authenticate|cymru|${tags}`, ...routes.map((verb) => `i|route|${verb}`));
+    await client.waitForAnswers(1 + routes.length);
     return client;
   };
   return { server, clock, port, told, logged, connect: connectOne, application };

@@ -33,7 +33,7 @@ const PROXIED = 'INVITE sip:d1@h1 SIP/2.0\r\nContent-Length: 0\r\n\r\n';
 const ID = 'd5a4034b-93a1-4dab-9eea-a916d8d55e18';
 const TXN = 'b7026055-dfb3-4969-b28d-e0ba5386bfe5';
 
-/** Payloads as drachtio-srf 5.0.29 sent them to this engine's control port. */
+/** Payloads captured from drachtio-srf 5.0.29 on this engine's control port. */
 const SENT_BY_SRF: readonly (readonly [payload: string, command: ControlCommand])[] = [
   [
     `${ID}|authenticate|cymru|wardline,n1`,
@@ -91,14 +91,14 @@ const SENT_BY_SRF: readonly (readonly [payload: string, command: ControlCommand]
   ],
 ];
 
-spec('commands of applications', (it) => {
+spec('control command parsing', (it) => {
   for (const [payload, command] of SENT_BY_SRF) {
-    it(`${JSON.stringify(payload.slice(37, 90))} is what drachtio-srf means`, () => {
+    it(`parses ${JSON.stringify(payload.slice(37, 90))} as sent by drachtio-srf`, () => {
       assert.equal(parse(payload), command);
     });
   }
 
-  it('the verbs for continuity are understood', () => {
+  it('parses the continuity commands adopt, dialogs and payload', () => {
     assert.equal(parse('i|adopt|c;from-tag=t'), { type: 'adopt', id: 'i', dialogId: 'c;from-tag=t' });
     assert.equal(parse('i|dialogs|n1'), { type: 'dialogs', id: 'i', tag: 'n1', homes: [], kind: '' });
     assert.equal(parse('i|dialogs|n1|a,b'), {
@@ -118,33 +118,33 @@ spec('commands of applications', (it) => {
     });
   });
 
-  it('so is the one for a call that its application cannot serve', () => {
+  it('parses the elsewhere command for a call that the application cannot serve', () => {
     assert.equal(parse('i|elsewhere|t'), { type: 'elsewhere', id: 'i', transactionId: 't' });
   });
 
-  it('a payload of a dialog has a limit, counted in bytes', () => {
+  it('limits the size of a dialog payload in bytes', () => {
     const fits = 'ä'.repeat(DIALOG_PAYLOAD_BYTES_MAX / 2);
     assert.is((parse(`i|payload|d\r\n${fits}`) as { body: string }).body, fits);
     assert.match(refusal(`i|payload|d\r\n${fits}.`).message, /at most 16384 bytes/);
   });
 
-  it('bars and empty lines behind the first line belong to the message', () => {
+  it('treats pipes and empty lines after the first line as part of the SIP message', () => {
     const text = 'MESSAGE sip:a@b SIP/2.0\r\nX: 1|2|3\r\n\r\n\r\nx|y';
     assert.equal(parse(`i|sip||\r\n${text}`), { type: 'sipNewRequest', id: 'i', text });
   });
 
-  it('a request with both ids is in-dialog, unless it is a CANCEL', () => {
+  it('treats a request with both IDs as in-dialog, unless it is a CANCEL', () => {
     assert.is(parse(`i|sip|t|d\r\n${BYE}`).type, 'sipInDialogRequest');
     assert.is(parse(`i|sip|t|d\r\n${CANCEL}`).type, 'sipCancel');
     assert.is(parse(`i|sip|t|d\r\n${RESPONSE}`).type, 'sipResponse');
   });
 
-  it('methods are case-sensitive, routes are not', () => {
+  it('treats methods as case-sensitive and routes as case-insensitive', () => {
     assert.is(parse('i|sip||\r\ncancel sip:a SIP/2.0\r\n\r\n').type, 'sipNewRequest');
     assert.equal(parse('i|route|INVITE'), { type: 'route', id: 'i', verb: 'invite' });
   });
 
-  it('repeated and empty tags are left out', () => {
+  it('drops duplicate and empty tags', () => {
     assert.equal(parse('i|authenticate|s|a,,b, a ,'), {
       type: 'authenticate',
       id: 'i',
@@ -153,7 +153,7 @@ spec('commands of applications', (it) => {
     });
   });
 
-  it('what is no message ends the connection, as with drachtio-server', () => {
+  it('closes the connection on an unknown message type, as drachtio-server does', () => {
     const unknown = { outcome: 'NO', message: 'Unknown message type' };
     assert.equal(refusal('i|bogus|x'), { id: 'i', ...unknown });
     assert.equal(refusal('i|'), { id: 'i', ...unknown });
@@ -163,7 +163,7 @@ spec('commands of applications', (it) => {
     }
   });
 
-  it('what cannot be done is refused without ending the connection', () => {
+  it('rejects an invalid command without closing the connection', () => {
     const cases: readonly (readonly [text: string, said: RegExp])[] = [
       ['i|sip||', /^invalid request-uri: $/],
       ['i|sip||\r\n', /^invalid request-uri: $/],
@@ -188,25 +188,25 @@ spec('commands of applications', (it) => {
     }
   });
 
-  it('a timeout is a number of seconds or milliseconds, or nothing', () => {
+  it('accepts only whole seconds or milliseconds as a timeout', () => {
     for (const bad of ['2', 's', 'ms', '-1s', '1.5s', '2m', '2 s', '1e3s', '999999999s', '86401s', '٣s']) {
       assert.match(refusal(`i|proxy|t||||serial|${bad}||sip:a`).message, /no timeout like 2s/, bad);
       assert.match(refusal(`i|proxy|t||||serial||${bad}|sip:a`).message, /no timeout like 2s/, bad);
     }
   });
 
-  it('too many tags end the connection', () => {
+  it('closes the connection if there are too many tags or a tag is too long', () => {
     const tags = Array.from({ length: 33 }, (_, index) => `t${String(index)}`).join(',');
     assert.is(refusal(`i|authenticate|s|${tags}`).outcome, 'NO');
     assert.is(refusal(`i|authenticate|s|${'t'.repeat(129)}`).outcome, 'NO');
   });
 
-  it('bytes that are no UTF-8 are refused instead of being replaced', () => {
+  it('rejects invalid UTF-8 instead of replacing it', () => {
     const payload = Buffer.concat([Buffer.from('i|sip||\r\nMESSAGE sip:a SIP/2.0\r\n\r\n'), Buffer.of(0xff)]);
     assert.equal(refusal(payload), { id: 'i', outcome: 'NOK', message: 'the message is not UTF-8' });
   });
 
-  it('noise of any kind is a command or a refusal, and nothing else', (t) => {
+  it('either parses random input or throws ControlParseError', (t) => {
     const words = [
       'i',
       '|',
@@ -235,7 +235,7 @@ spec('commands of applications', (it) => {
     assert.ok(refused > 0);
   });
 
-  it('the largest hostile payloads are judged at once', () => {
+  it('parses maximum-size hostile payloads within the CPU budget', () => {
     const started = process.cpuUsage();
     for (const unit of ['|', ',', 's', '\r', '\r\n', ' ', 'SIP/2.0 ', '%']) {
       for (const head of ['i|authenticate|s|', 'i|sip||\r\n', 'i|proxy|t|', 'i|']) {

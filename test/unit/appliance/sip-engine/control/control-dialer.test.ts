@@ -1,11 +1,14 @@
 import { createServer, type AddressInfo } from 'node:net';
-import { ControlDialError, DIAL_MS_MAX } from '../../../../../appliance/sip-engine/control/control-dialer.js';
+import {
+  ControlDialError,
+  DIAL_TIMEOUT_MS,
+} from '../../../../../appliance/sip-engine/control/control-dialer.js';
 import { writeOk } from '../../../../../appliance/sip-engine/control/control-reply.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
 import { waitFor } from '../../../../support/wait.js';
 import { bench, Client, closeNow } from './control-bench.js';
 
-/** An application that listens; `greet` is what it says to the engine. */
+/** Starts a listening application. `greet` is called for each connection from the engine. */
 async function listener(
   t: TestContext,
   greet: (client: Client) => void,
@@ -29,37 +32,37 @@ function failureOf(error: unknown): string {
 }
 
 spec('outbound mode', (it) => {
-  it('the application authenticates first, then gets its request', async (t) => {
+  it('sends to the application after it has authenticated', async (t) => {
     const { server, told } = await bench(t);
-    const { port, clients } = await listener(t, (client) => client.say('i|authenticate|cymru|out'));
+    const { port, clients } = await listener(t, (client) => client.send('i|authenticate|cymru|out'));
     const connection = await server.connectTo('127.0.0.1', port);
     assert.is(connection.origin, 'outbound');
     assert.equal(connection.tags, ['out']);
     assert.equal(told, ['authenticated out']);
     assert.is(connection.send(writeOk({ messageId: 'm'.repeat(36), requestId: 'r' }, 'work')), 'taken');
-    assert.is((await clients[0]!.gets(2))[1], 'response|r|OK|work');
+    assert.is((await clients[0]!.waitForAnswers(2))[1], 'response|r|OK|work');
   });
 
-  it('an application without the secret gets nothing', async (t) => {
+  it('closes the connection if the application has the wrong secret', async (t) => {
     const { server } = await bench(t);
-    const { port, clients } = await listener(t, (client) => client.say('i|authenticate|wrong|'));
+    const { port, clients } = await listener(t, (client) => client.send('i|authenticate|wrong|'));
     const error = await assertRejects(server.connectTo('127.0.0.1', port), ControlDialError);
     assert.is(failureOf(error), 'notAuthenticated');
-    assert.equal(await clients[0]!.closes(), ['response|i|NO|incorrect secret']);
+    assert.equal(await clients[0]!.waitForClose(), ['response|i|NO|incorrect secret']);
   });
 
-  it('an application that says nothing is given up at the deadline', async (t) => {
+  it('times out if the application sends nothing', async (t) => {
     const { server, clock } = await bench(t);
     const { port, clients } = await listener(t, () => undefined);
     const dialled = server.connectTo('127.0.0.1', port);
     const error = assertRejects(dialled, ControlDialError);
     await waitFor('the connection', () => clients.length === 1);
-    await clock.advance(DIAL_MS_MAX);
+    await clock.advance(DIAL_TIMEOUT_MS);
     assert.is(failureOf(await error), 'tooSlow');
-    await clients[0]!.closes();
+    await clients[0]!.waitForClose();
   });
 
-  it('nobody there is unreachable, and so is a port that is none', async (t) => {
+  it('reports a closed or invalid port as unreachable', async (t) => {
     const { server } = await bench(t);
     const gone = createServer();
     await new Promise<void>((resolve) => gone.listen(0, '127.0.0.1', resolve));
@@ -71,14 +74,14 @@ spec('outbound mode', (it) => {
     }
   });
 
-  it('calls out count among the connections', async (t) => {
-    const { server, application } = await bench(t, { limits: { connectionsMax: 1, strangersMax: 1 } });
+  it('counts outbound connections towards the connection limit', async (t) => {
+    const { server, application } = await bench(t, { limits: { connectionsMax: 1, unauthenticatedMax: 1 } });
     await application();
     const error = await assertRejects(server.connectTo('127.0.0.1', 9), ControlDialError);
     assert.is(failureOf(error), 'tooMany');
   });
 
-  it('closing ends a call out that waits', async (t) => {
+  it('aborts a pending outbound connection when the server closes', async (t) => {
     const { server, clock } = await bench(t);
     const { port, clients } = await listener(t, () => undefined);
     const error = assertRejects(server.connectTo('127.0.0.1', port), ControlDialError);

@@ -25,20 +25,20 @@ const TEXTS = ['a|ping', 'b|sip||\r\nINFO sip:Ärztin@höhe.example SIP/2.0\r\n\
 const STREAM = Buffer.concat(TEXTS.map((line) => encodeFrame({ line })));
 
 spec('control frames', (it) => {
-  it('the length counts bytes, not characters', () => {
+  it('counts the length in bytes, not characters', () => {
     assert.is(encodeFrame({ line: 'ä🚑' }).toString('utf8'), '6#ä🚑');
   });
 
-  it('the line and the SIP message are kept apart by one line break', () => {
+  it('separates the first line from the SIP message with one CRLF', () => {
     assert.is(encodeFrame({ line: 'a|sip|', sip: 'BYE ä' }).toString('utf8'), '14#a|sip|\r\nBYE ä');
   });
 
-  it('a SIP message of bytes that are no text leaves as it is', () => {
+  it('encodes a binary SIP message unchanged', () => {
     const sip = Uint8Array.from([0xff, 0x00, 0xc3]);
     assert.equal([...encodeFrame({ line: 'x', sip })], [...Buffer.from('6#x\r\n', 'latin1'), ...sip]);
   });
 
-  it('frames that are cut at any byte are put together again', () => {
+  it('reassembles frames split at any byte', () => {
     for (let cut = 0; cut <= STREAM.length; cut += 1) {
       const { payloads, violation } = decode([STREAM.subarray(0, cut), STREAM.subarray(cut)]);
       assert.equal(payloads, TEXTS, `cut at ${String(cut)}`);
@@ -46,16 +46,16 @@ spec('control frames', (it) => {
     }
   });
 
-  it('frames that come byte by byte are put together again', () => {
+  it('reassembles frames that arrive byte by byte', () => {
     const bytes = [...STREAM].map((byte) => Uint8Array.of(byte));
     assert.equal(decode(bytes).payloads, TEXTS);
   });
 
-  it('payloads come out while the next one is still incomplete', () => {
+  it('delivers a payload while the next is still incomplete', () => {
     assert.equal(decode(['3#a|b4#c|']).payloads, ['a|b']);
   });
 
-  it('lengths that no honest application sends are refused', () => {
+  it('rejects malformed, zero and oversized lengths', () => {
     const cases: readonly (readonly [text: string, violation: FrameViolation])[] = [
       ['#a', 'lengthNotDecimal'],
       ['-1#a', 'lengthNotDecimal'],
@@ -76,21 +76,21 @@ spec('control frames', (it) => {
     for (const [text, violation] of cases) assert.is(decode([text]).violation, violation, text);
   });
 
-  it('leading zeros within five digits are a length', () => {
+  it('accepts leading zeros in a length of up to five digits', () => {
     assert.equal(decode(['00003#a|b']).payloads, ['a|b']);
   });
 
-  it('the longest payload is taken, whole', () => {
+  it('accepts a payload of the maximum size', () => {
     const text = 'x'.repeat(PAYLOAD_BYTES_MAX);
     assert.equal(decode([`99999#${text}`, '1#y']).payloads, [text, 'y']);
   });
 
-  it('a stranger may send less than an application, and is told before the payload comes', () => {
+  it('enforces a lower size limit before the payload arrives', () => {
     assert.is(decode(['9#'], 8).violation, 'payloadTooLong');
     assert.equal(decode(['8#12345678'], 8).payloads, ['12345678']);
   });
 
-  it('the room for payloads can grow between two frames', () => {
+  it('allows the size limit to be raised between frames', () => {
     const payloads: string[] = [];
     const decoder = new FrameDecoder((payload) => {
       payloads.push(payload.toString());
@@ -100,13 +100,13 @@ spec('control frames', (it) => {
     assert.equal(payloads, ['abc', 'abcdef']);
   });
 
-  it('what comes after a violation is never handed out', () => {
+  it('delivers nothing after a violation', () => {
     const { payloads, violation } = decode(['3#a|bX', '3#c|d']);
     assert.equal(payloads, ['a|b']);
     assert.is(violation, 'lengthNotDecimal');
   });
 
-  it('a decoder that is stopped within a chunk hands out no more of it', () => {
+  it('delivers no more of a chunk after stop()', () => {
     const payloads: string[] = [];
     const decoder = new FrameDecoder((payload) => {
       payloads.push(payload.toString());
@@ -117,7 +117,7 @@ spec('control frames', (it) => {
     assert.equal(payloads, ['a|b']);
   });
 
-  it('a payload does not change when the chunk it came in is used again', () => {
+  it("keeps a payload intact when its chunk's buffer is reused", () => {
     const kept: Buffer[] = [];
     const decoder = new FrameDecoder((payload) => kept.push(payload));
     const chunk = Buffer.from('3#a|b');
@@ -126,7 +126,7 @@ spec('control frames', (it) => {
     assert.is(kept[0]?.toString(), 'a|b');
   });
 
-  it('random bytes in random pieces never throw', (t) => {
+  it('never throws on random bytes in random chunks', (t) => {
     for (let turn = 0; turn < 300; turn += 1) {
       const pieces = Array.from({ length: t.rng.integer(1, 6) }, () => {
         const noise = t.rng.bytes(t.rng.integer(0, 20));

@@ -3,8 +3,8 @@ import type {
   EngineCommand,
 } from '../../../../../appliance/sip-engine/control/control-command.js';
 import {
-  AUTHENTICATE_MS_MAX,
-  ENDING_MS_MAX,
+  AUTHENTICATE_TIMEOUT_MS,
+  ENDING_TIMEOUT_MS,
   firstSessionStep,
   nextSessionState,
   ROUTES_MAX,
@@ -138,55 +138,55 @@ const MATRIX: Readonly<Record<string, Readonly<Record<SessionStateName, string>>
   },
 };
 
-spec('the session of a control connection', (it) => {
+spec('control session state machine', (it) => {
   it('the matrix covers every event', () => {
     assert.equal(Object.keys(MATRIX).sort(), Object.keys(EVENTS).sort());
   });
 
   for (const [name, event] of Object.entries(EVENTS)) {
-    it(`the whole matrix is decided: ${name}`, () => {
+    it(`handles ${name} in every state of the matrix`, () => {
       for (const state of Object.values(STATES)) {
         assert.is(outcome(state, event), MATRIX[name]?.[state.name], `${state.name} x ${name}`);
       }
     });
   }
 
-  it('a session begins with a deadline', () => {
+  it('starts with an authentication deadline', () => {
     const { state, effects } = firstSessionStep();
     assert.equal(state, STATES.Unauthenticated);
-    assert.equal(effects, [{ type: 'startTimer', delayMs: AUTHENTICATE_MS_MAX }]);
-    assert.is(AUTHENTICATE_MS_MAX, 5000);
-    assert.is(ENDING_MS_MAX, 1000);
+    assert.equal(effects, [{ type: 'startTimer', delayMs: AUTHENTICATE_TIMEOUT_MS }]);
+    assert.is(AUTHENTICATE_TIMEOUT_MS, 5000);
+    assert.is(ENDING_TIMEOUT_MS, 1000);
   });
 
-  it('the tags of the application are kept from its authentication on', () => {
+  it("stores the application's tags on authentication", () => {
     assert.equal(nextSessionState(STATES.Unauthenticated, says(LOGIN, true)).state.tags, ['n1']);
   });
 
-  it('a route that is asked for twice counts once', () => {
+  it('ignores a duplicate route', () => {
     const again = says({ type: 'route', id: 'i', verb: 'invite' });
     assert.is(outcome(STATES.Serving, again), 'Serving, OK');
     assert.equal(nextSessionState(STATES.Serving, again).state.routes, ['invite']);
   });
 
-  it('the first route is told as such, also after all were removed', () => {
+  it('marks a route as first whenever the route list was empty', () => {
     const route = says({ type: 'route', id: 'i', verb: 'bye' });
     assert.is(outcome({ ...STATES.Serving, routes: [] }, route), 'Serving, OK, route:bye:first');
   });
 
-  it('removing one route leaves the others', () => {
+  it('keeps the other routes when one is removed', () => {
     const state = { ...STATES.Serving, routes: ['invite', 'bye', 'info'] };
     const step = nextSessionState(state, says({ type: 'removeRoute', id: 'i', verb: 'bye' }));
     assert.equal(step.state.routes, ['invite', 'info']);
   });
 
-  it('routes are limited', () => {
+  it('limits the number of routes', () => {
     const routes = Array.from({ length: ROUTES_MAX }, (_, index) => `verb${String(index)}`);
     const one = says({ type: 'route', id: 'i', verb: 'one-more' });
     assert.is(outcome({ ...STATES.Serving, routes }, one), 'Serving, NOK too many routes');
   });
 
-  it('who has been announced is missed exactly once, whatever happens', (t) => {
+  it('reports the loss of an authenticated application exactly once for any event sequence', (t) => {
     const events = Object.values(EVENTS);
     for (let turn = 0; turn < 500; turn += 1) {
       let { state } = firstSessionStep();

@@ -28,12 +28,12 @@ async function tlsBench(
   return { ...one, tlsPort: port, cert: pair.cert };
 }
 
-spec('the control port with TLS', (it) => {
-  it('an application over TLS is one like the others', async (t) => {
+spec('control port over TLS', (it) => {
+  it('serves TLS and plain applications alike', async (t) => {
     const { tlsPort, cert, application, server } = await tlsBench(t);
     const [client] = await tlsClient(t, tlsPort, cert);
-    client.say('i|authenticate|cymru|secure', 'i|route|invite');
-    assert.is((await client.gets(2))[1], 'response|i|OK');
+    client.send('i|authenticate|cymru|secure', 'i|route|invite');
+    assert.is((await client.waitForAnswers(2))[1], 'response|i|OK');
     await application('plain');
     assert.equal(
       server.applications.map(({ tags }) => tags[0]),
@@ -41,49 +41,52 @@ spec('the control port with TLS', (it) => {
     );
   });
 
-  it('who does not speak TLS there is not heard', async (t) => {
+  it('closes a plaintext connection without a reply', async (t) => {
     const { tlsPort, server } = await tlsBench(t);
     const client = new Client(connect(tlsPort, '127.0.0.1'));
-    client.say('i|authenticate|cymru|');
-    // OpenSSL may say goodbye with an alert; nothing of it is a frame.
-    assert.equal(await client.closes(), []);
+    client.send('i|authenticate|cymru|');
+    // OpenSSL may send an alert before closing, but that is not a frame.
+    assert.equal(await client.waitForClose(), []);
     assert.is(server.status().applications, 0);
   });
 
-  it('a certificate is replaced for those who come later, and only for them', async (t) => {
+  it('uses a replaced certificate for new connections only', async (t) => {
     const { tlsPort, cert, server } = await tlsBench(t);
     const [early, before] = await tlsClient(t, tlsPort, cert);
-    early.say('i|authenticate|cymru|');
-    await early.gets(1);
+    early.send('i|authenticate|cymru|');
+    await early.waitForAnswers(1);
     const next = selfSigned();
     server.replaceCertificate(next);
     const [, after] = await tlsClient(t, tlsPort, next.cert);
     assert.is.not(after.fingerprint256, before.fingerprint256);
-    early.say('i|ping');
-    assert.is((await early.gets(2))[1], 'response|i|OK|pong');
+    early.send('i|ping');
+    assert.is((await early.waitForAnswers(2))[1], 'response|i|OK|pong');
     assert.throws(() => server.replaceCertificate({ key: 'none', cert: 'none' }), Error);
   });
 
-  it('closing does not wait for a handshake that never ends', async (t) => {
+  it('closes without waiting for a stalled handshake', async (t) => {
     const { tlsPort, server, clock } = await tlsBench(t);
     const silent = new Client(connect(tlsPort, '127.0.0.1'));
     await new Promise((resolve) => silent.socket.once('connect', resolve));
     await closeNow(server, clock);
-    await silent.closes();
+    await silent.waitForClose();
   });
 
-  it('handshakes that never end count among the connections', async (t) => {
-    const limits = { connectionsMax: 2, strangersMax: 2 };
+  it('counts stalled handshakes towards the connection limit', async (t) => {
+    const limits = { connectionsMax: 2, unauthenticatedMax: 2 };
     const { tlsPort, server } = await tlsBench(t, { limits });
     const silent = [1, 2, 3].map(() => new Client(connect(tlsPort, '127.0.0.1')));
     t.defer(() => {
       for (const { socket } of silent) socket.destroy();
     });
-    await waitFor('the third one to be turned away', () => server.status().refused === 1);
-    await waitFor('it to notice', () => silent.filter(({ isClosed }) => isClosed).length === 1);
+    await waitFor('the third connection to be rejected', () => server.status().refused === 1);
+    await waitFor(
+      'the rejected client to see the close',
+      () => silent.filter(({ isClosed }) => isClosed).length === 1,
+    );
   });
 
-  it('an application that is called must have a certificate that we trust', async (t) => {
+  it('requires a trusted certificate from an application in outbound mode', async (t) => {
     const { server } = await bench(t);
     const pair = selfSigned();
     const listening = createServer(pair, (socket) => {
@@ -99,6 +102,6 @@ spec('the control port with TLS', (it) => {
     const connection = await server.connectTo('127.0.0.1', port, { tls: { ca: pair.cert } });
     assert.is(connection.state, 'Serving');
     connection.close();
-    await waitFor('it to be gone', () => connection.state === 'Gone');
+    await waitFor('the connection to be closed', () => connection.state === 'Gone');
   });
 });

@@ -8,8 +8,8 @@ function find(action: string, data: unknown): RoutingDecision | undefined {
   return findRoutingDecision(JSON.stringify({ action, data }));
 }
 
-spec('the answer of a request handler', (it) => {
-  it('rejects with a final status and a reason', () => {
+spec('routing decision of a request handler', (it) => {
+  it('parses a reject with a final status and a reason', () => {
     assert.equal(find('reject', { status: 486 }), { kind: 'reject', status: 486 });
     assert.equal(find('reject', { status: 603, reason: 'Nein, dänke' }), {
       kind: 'reject',
@@ -21,7 +21,7 @@ spec('the answer of a request handler', (it) => {
     assert.is(find('reject', { status: 486, reason: 'Busy\r\nContact: sip:evil' }), undefined);
   });
 
-  it('redirects to one contact or several', () => {
+  it('parses a redirect to one or more contacts', () => {
     assert.equal(find('redirect', { contact: 'sip:a@b' }), { kind: 'redirect', contacts: ['sip:a@b'] });
     const two = ['<sip:a@b;transport=tcp>;q=0.5', '"B" <sip:b@b>'];
     assert.equal(find('redirect', { contact: two }), { kind: 'redirect', contacts: two });
@@ -37,7 +37,7 @@ spec('the answer of a request handler', (it) => {
       assert.is(find('redirect', { contact }), undefined, JSON.stringify(contact));
   });
 
-  it('proxies with the defaults of drachtio-server, and takes its times in seconds and milliseconds', () => {
+  it("parses a proxy action with drachtio-server's defaults and timeouts in s or ms", () => {
     assert.equal(find('proxy', { destination: 'sip:192.0.2.1' }), {
       kind: 'proxy',
       destinations: ['sip:192.0.2.1'],
@@ -70,7 +70,7 @@ spec('the answer of a request handler', (it) => {
       assert.is(find('proxy', { destination }), undefined, JSON.stringify(destination));
   });
 
-  it('routes to an application that listens, by uri or url, or to one with a tag', () => {
+  it('parses a route to a listening application by uri or url, or to a tag', () => {
     const connect = (host: string, port: number, isTls = false): RoutingDecision => ({
       kind: 'connect',
       host,
@@ -96,7 +96,7 @@ spec('the answer of a request handler', (it) => {
       assert.is(find('route', data), undefined, JSON.stringify(data));
   });
 
-  it('is none when it is anything else', () => {
+  it('returns undefined for any other response', () => {
     const texts = [
       '',
       'null',

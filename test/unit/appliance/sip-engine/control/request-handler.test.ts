@@ -35,7 +35,7 @@ const LINES = [
 
 function parse(text: string): SipMessage {
   const result = parseSipMessage(Buffer.from(text, 'utf8'));
-  assert.ok(result.kind === 'message', 'it is a message');
+  assert.ok(result.kind === 'message', 'the text parses as a SIP message');
   return (result as { message: SipMessage }).message;
 }
 
@@ -48,22 +48,22 @@ async function listen(t: TestContext, server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-interface Asked {
+interface ReceivedRequest {
   readonly url: string;
   readonly method: string;
   readonly body: string;
 }
 
-/** A service that answers as it is told; everything that it was asked. */
+/** Starts an HTTP service that responds through `answer` and records every request. */
 async function startService(
   t: TestContext,
   answer: (response: ServerResponse) => void,
 ): Promise<{
   readonly url: string;
-  readonly asked: Asked[];
+  readonly asked: ReceivedRequest[];
   readonly server: ReturnType<typeof createServer>;
 }> {
-  const asked: Asked[] = [];
+  const asked: ReceivedRequest[] = [];
   const server = createServer((request: IncomingMessage, response) => {
     const parts: Buffer[] = [];
     request.on('data', (part: Buffer) => parts.push(part));
@@ -97,8 +97,8 @@ function makeHandler(
 
 const never = new AbortController().signal;
 
-spec('the request handler', (it) => {
-  it('tells a GET service who calls whom, and the caller cannot tell another source', async (t) => {
+spec('RequestHandler', (it) => {
+  it('sends caller and callee to a GET service, with a source address that the caller cannot spoof', async (t) => {
     const service = await startService(t, (response) => response.end(REJECT));
     const handler = makeHandler({ url: `${service.url}?site=a` });
     assert.equal(await handler.decide(INVITE, SOURCE, never), { kind: 'reject', status: 486 });
@@ -106,23 +106,23 @@ spec('the request handler', (it) => {
     assert.is(method, 'GET');
     assert.is(body, '');
     assert.ok(url.startsWith('/route?site=a&method=INVITE&domain=ward.example&protocol=udp&'), url);
-    const told = new URL(url, 'http://x').searchParams;
-    assert.equal(told.getAll('source_address'), ['192.0.2.7']);
+    const query = new URL(url, 'http://x').searchParams;
+    assert.equal(query.getAll('source_address'), ['192.0.2.7']);
     const rest = ['fromUser', 'toUser', 'uriUser', 'contentType', 'transport', 'x'].map((name) =>
-      told.get(name),
+      query.get(name),
     );
     assert.equal(rest, ['alice', 'bob', 'b%20ob', 'application/sdp', 'tcp', 'a&b']);
-    assert.is(told.get('uri'), INVITE.requestUri);
+    assert.is(query.get('uri'), INVITE.requestUri);
   });
 
-  it('gives a POST service the request itself', async (t) => {
+  it('sends the whole SIP request to a POST service', async (t) => {
     const service = await startService(t, (response) => response.end(REJECT));
     await makeHandler({ url: service.url, httpMethod: 'POST' }).decide(INVITE, SOURCE, never);
     assert.is(service.asked[0]?.method, 'POST');
     assert.is(service.asked[0]?.body, LINES.join('\r\n'));
   });
 
-  it('asks about requests whose headers cannot be read', async (t) => {
+  it('queries the service even if the headers cannot be parsed', async (t) => {
     const service = await startService(t, (response) => response.end(REJECT));
     const odd = parse('OPTIONS tel:+49 SIP/2.0\r\nFrom: <<\r\nX: \u00e4\r\n\r\n');
     assert.equal(await makeHandler({ url: service.url }).decide(odd, SOURCE, never), {
@@ -135,7 +135,7 @@ spec('the request handler', (it) => {
     );
   });
 
-  it('asks only where the method has a handler, and calls a direct application without HTTP', async () => {
+  it('queries only for methods that have a handler, and connects to a direct application without HTTP', async () => {
     const handler = makeHandler({ method: 'REGISTER', url: 'http://127.0.0.1:1/' });
     assert.equal(await handler.decide(INVITE, SOURCE, never), { kind: 'applications' });
     assert.equal(await makeHandler({ url: 'tls://[::1]:3000' }).decide(INVITE, SOURCE, never), {
@@ -147,7 +147,7 @@ spec('the request handler', (it) => {
     assert.is(handler.status().asked, 0);
   });
 
-  it('reads a decision whatever the status, as drachtio-server does, and byte by byte', async (t) => {
+  it('reads a chunked decision regardless of HTTP status, as drachtio-server does', async (t) => {
     const service = await startService(t, (response) => {
       response.statusCode = 404;
       for (const letter of REJECT) response.write(letter);
@@ -157,7 +157,7 @@ spec('the request handler', (it) => {
     assert.equal(decision, { kind: 'reject', status: 486 });
   });
 
-  it('answers 500 for an answer that is broken, cut off, too large, or not HTTP', async (t) => {
+  it('rejects with 500 if the response is malformed, truncated, too large or not HTTP', async (t) => {
     const answers: ((response: ServerResponse) => void)[] = [
       (response) => response.end('<html>'),
       (response) => response.writeHead(204).end(),
@@ -177,13 +177,13 @@ spec('the request handler', (it) => {
     for (let index = 0; index < count; index += 1)
       assert.equal(await handler.decide(INVITE, SOURCE, never), FAILED, `answer ${String(index)}`);
     assert.equal(handler.status(), { inFlight: 0, asked: count, failed: count, refused: 0 });
-    assert.is(logged.length, 1, 'an illness is logged once');
+    assert.is(logged.length, 1, 'an outage is logged once');
     answers.push((response) => response.end(REJECT));
     assert.equal(await handler.decide(INVITE, SOURCE, never), { kind: 'reject', status: 486 });
-    assert.is(logged.length, 2, 'and its end');
+    assert.is(logged.length, 2, 'the recovery is logged');
   });
 
-  it('stops reading an answer that never ends', async (t) => {
+  it('stops reading an endless response', async (t) => {
     let isClosed = false;
     const service = await startService(t, (response) => {
       const pour = (): void => {
@@ -193,14 +193,16 @@ spec('the request handler', (it) => {
       pour();
     });
     assert.equal(await makeHandler({ url: service.url }).decide(INVITE, SOURCE, never), FAILED);
-    await waitFor('the service sees the end', () => (isClosed ? true : notYet('open')), { signal: t.signal });
+    await waitFor('the service sees the connection close', () => (isClosed ? true : notYet('open')), {
+      signal: t.signal,
+    });
   });
 
-  it('waits 3 s for an answer and 2 s for a connection, not longer', async (t) => {
+  it('times out after 3 s for a response and 2 s for a connection', async (t) => {
     const clock = new FakeClock();
     const silent = await startService(t, () => undefined);
     const slow = makeHandler({ url: silent.url }, { clock }).decide(INVITE, SOURCE, never);
-    await waitFor('the service is asked', () => silent.asked.length > 0 || notYet('nothing'), {
+    await waitFor('the service receives the request', () => silent.asked.length > 0 || notYet('nothing'), {
       signal: t.signal,
     });
     await clock.advance(2999);
@@ -209,7 +211,7 @@ spec('the request handler', (it) => {
     assert.equal(await slow, FAILED);
     assert.is(clock.pendingTimers, 0);
 
-    // Connected, but the handshake never ends.
+    // The TCP connection succeeds, but the TLS handshake never completes.
     const deaf = createTcpServer((socket) => {
       socket.on('error', () => undefined);
       t.defer(() => socket.destroy());
@@ -222,7 +224,7 @@ spec('the request handler', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('answers 500 when nobody listens, or the certificate is not to be believed', async (t) => {
+  it('rejects with 500 if the port is closed or the certificate is untrusted', async (t) => {
     const gone = createTcpServer();
     const port = await listen(t, gone);
     gone.close();
@@ -236,26 +238,30 @@ spec('the request handler', (it) => {
     assert.equal(await handler.decide(INVITE, SOURCE, never), FAILED);
   });
 
-  it('lets a service have so many questions at a time, and answers 503 beyond', async (t) => {
+  it('limits concurrent queries and rejects the excess with 503', async (t) => {
     const waiting: ServerResponse[] = [];
     const service = await startService(t, (response) => waiting.push(response));
     const handler = makeHandler({ url: service.url }, { limits: { inFlightMax: 2 } });
     const two = [1, 2].map(() => handler.decide(INVITE, SOURCE, never));
     assert.equal(await handler.decide(INVITE, SOURCE, never), { kind: 'reject', status: 503 });
-    await waitFor('both are asked', () => waiting.length === 2 || notYet(waiting.length), {
-      signal: t.signal,
-    });
+    await waitFor(
+      'the service receives both requests',
+      () => waiting.length === 2 || notYet(waiting.length),
+      {
+        signal: t.signal,
+      },
+    );
     for (const response of waiting) response.end(REJECT);
     await Promise.all(two);
     assert.equal(handler.status(), { inFlight: 0, asked: 2, failed: 0, refused: 1 });
   });
 
-  it('lets go of a question whose caller has gone, without counting it as a failure', async (t) => {
+  it('aborts the query when the caller cancels, without counting a failure', async (t) => {
     const clock = new FakeClock();
     const service = await startService(t, () => undefined);
     const [caller, handler] = [new AbortController(), makeHandler({ url: service.url }, { clock })];
     const decision = handler.decide(INVITE, SOURCE, caller.signal);
-    await waitFor('the service is asked', () => service.asked.length > 0 || notYet('nothing'), {
+    await waitFor('the service receives the request', () => service.asked.length > 0 || notYet('nothing'), {
       signal: t.signal,
     });
     caller.abort();

@@ -1,4 +1,7 @@
-/** A certificate for one address that signs itself, written by hand in DER (RFC 5280 4.1), so that no key is stored. */
+/**
+ * Generates a self-signed certificate for one address by encoding the DER directly (RFC 5280 4.1), so that no key has
+ * to be stored.
+ */
 import { generateKeyPairSync, sign } from 'node:crypto';
 
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {

@@ -1,11 +1,11 @@
-/** Dialogs as texts for the partner. */
+/** Tests the serialisation of dialogs for the partner node. */
 import {
   parseDialogSnapshot,
   SNAPSHOT_VERSION,
   writeDialogSnapshot,
 } from '../../../../../appliance/sip-engine/dialog/dialog-snapshot.js';
 import { assert, spec } from '../../../../support/spec.js';
-import { dialogOf } from './some-dialog.js';
+import { dialogOf } from './dialog-fixture.js';
 
 const SUCCESS = { bytes: 'SIP/2.0 200 OK', flow: dialogOf().flow, transactionId: 'tx-1' };
 
@@ -17,8 +17,8 @@ function changed(change: (record: Json, dialog: Json) => void): string {
   return JSON.stringify(record);
 }
 
-spec('the snapshot of a dialog', (it) => {
-  it('comes back as it was, but for the connection, which belongs to the other node', () => {
+spec('dialog snapshot', (it) => {
+  it('round-trips every field except the node-local connection ID', () => {
     const dialog = dialogOf();
     const { gen, v, dialog: read } = parseDialogSnapshot(writeDialogSnapshot(dialog, 3, undefined));
     const { connectionId, ...flow } = dialog.flow;
@@ -27,7 +27,7 @@ spec('the snapshot of a dialog', (it) => {
     assert.equal([gen, v], [3, SNAPSHOT_VERSION]);
   });
 
-  it('comes back when nothing is there that may be missing', () => {
+  it('round-trips without the optional fields', () => {
     const nothing = {
       sessionTimer: undefined,
       localSdp: undefined,
@@ -42,13 +42,13 @@ spec('the snapshot of a dialog', (it) => {
     );
   });
 
-  it('carries a 2xx that waits for its ACK', () => {
+  it('includes a 2xx that awaits its ACK', () => {
     const { success } = parseDialogSnapshot(writeDialogSnapshot(dialogOf(), 1, SUCCESS));
     assert.equal([success?.bytes, success?.transactionId], [SUCCESS.bytes, 'tx-1']);
     assert.is(success?.flow.connectionId, undefined);
   });
 
-  it('of a newer engine with fields nobody knows is read', () => {
+  it('ignores unknown fields from a newer engine', () => {
     const text = changed((record, dialog) => {
       record['extra'] = 1;
       dialog['extra'] = { a: 1 };
@@ -57,7 +57,7 @@ spec('the snapshot of a dialog', (it) => {
     assert.is(parseDialogSnapshot(text).dialog.payload, '');
   });
 
-  it('of a newer version, in a state that nobody knows here, is a dialog that goes on', () => {
+  it('treats an unknown state from a newer version as confirmed', () => {
     const text = changed((record, dialog) => {
       record['v'] = SNAPSHOT_VERSION + 1;
       dialog['state'] = 'parked';
@@ -86,7 +86,7 @@ spec('the snapshot of a dialog', (it) => {
     'appTags',
   ];
   for (const field of mandatory) {
-    it(`without ${field}, or with something else in it, is refused by that name`, () => {
+    it(`rejects a missing or mistyped ${field} and names the field`, () => {
       for (const value of [undefined, true, [1]]) {
         const text = changed((_record, dialog) => {
           dialog[field] = value;
@@ -96,7 +96,7 @@ spec('the snapshot of a dialog', (it) => {
     });
   }
 
-  it('with a value that is none of the possible ones is refused', () => {
+  it('rejects invalid field values', () => {
     for (const [field, value] of [
       ['kind', 'REFER'],
       ['role', 'proxy'],
@@ -113,7 +113,7 @@ spec('the snapshot of a dialog', (it) => {
     }
   });
 
-  it('with half a 2xx, or no JSON at all, is refused', () => {
+  it('rejects an incomplete 2xx and text that is not a JSON object', () => {
     const text = changed((record) => {
       record['success'] = { bytes: 'x' };
     });

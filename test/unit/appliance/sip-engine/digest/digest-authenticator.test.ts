@@ -51,7 +51,7 @@ interface Answer {
   readonly method?: string;
   readonly uri?: string;
   readonly count?: number;
-  /** Text before -> text after, in the finished value. */
+  /** A [search, replacement] pair applied to the finished header value. */
   readonly change?: readonly [string, string];
 }
 
@@ -78,7 +78,7 @@ function textOf(verdict: DigestVerdict): string {
   return `${verdict.kind} ${verdict.why}${stale}${verdict.isFailure ? ' failure' : ''}`;
 }
 
-/** Says what the node makes of the answer to its own challenge. */
+/** Answers a new challenge from `node` and returns its verdict as text. */
 function tryOn(node: DigestAuthenticator, answer: Partial<Answer> = {}): string {
   return textOf(node.verify(requestOf({ nonce: nonceOf(node.challenges(false)[0]), ...answer })));
 }
@@ -90,7 +90,7 @@ function mutate(text: string, rng: Rng): string {
 }
 
 spec('digest-authenticator', (it) => {
-  it('offers SHA-256 before MD5, for one nonce', () => {
+  it('offers SHA-256 before MD5 with the same nonce', () => {
     const { node } = nodeOf();
     const [first, second, ...others] = node.challenges(false);
     const nonce = nonceOf(first);
@@ -100,13 +100,13 @@ spec('digest-authenticator', (it) => {
     assert.ok(node.challenges(true).every((value) => value.endsWith(', stale=true')));
   });
 
-  it('never makes the same nonce twice, not even within a millisecond', () => {
+  it('generates unique nonces within one millisecond', () => {
     const { node } = nodeOf();
     const nonces = new Set(Array.from({ length: 1000 }, () => nonceOf(node.challenges(false)[0])));
     assert.is(nonces.size, 1000);
   });
 
-  it('accepts a right answer in either algorithm, for any method', () => {
+  it('accepts a correct response with either algorithm and any method', () => {
     const { node } = nodeOf();
     assert.is(tryOn(node), 'accepted 103');
     assert.is(tryOn(node, { algorithm: 'MD5' }), 'accepted 103');
@@ -116,7 +116,7 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(node, { username: '护士' }), 'accepted 护士');
   });
 
-  it('challenges who brings nothing for this realm, and counts it as no failure', () => {
+  it('challenges a request without credentials for this realm and counts no failure', () => {
     const { node } = nodeOf();
     const foreign = valueOf({ nonce: 'n' }).replace(REALM, 'elsewhere');
     const empty = `Digest username="103", realm="${REALM}", nonce="", uri="${URI}", response=""`;
@@ -126,7 +126,7 @@ spec('digest-authenticator', (it) => {
     }
   });
 
-  it('finds its own among the credentials of several realms', () => {
+  it('selects its own realm among several credentials', () => {
     const { node } = nodeOf();
     const value = valueOf({ nonce: nonceOf(node.challenges(false)[0]) });
     const headerValues = [value.replace(REALM, 'elsewhere'), 'Basic abc', value];
@@ -135,7 +135,7 @@ spec('digest-authenticator', (it) => {
     assert.is(textOf(twice), 'refused several-credentials failure');
   });
 
-  it('answers an unknown user exactly like a wrong password', () => {
+  it('treats an unknown user exactly like a wrong password', () => {
     const { node } = nodeOf();
     const wrong = node.verify(requestOf({ nonce: nonceOf(node.challenges(false)[0]), password: 'x' }));
     const unknown = node.verify(requestOf({ nonce: nonceOf(node.challenges(false)[0]), username: '999' }));
@@ -144,20 +144,20 @@ spec('digest-authenticator', (it) => {
     assert.is(node.noncesKept, 0);
   });
 
-  it('looks a user up once for each answer, known or not, and compares either with a digest', () => {
+  it('looks up an unknown user once and reports a wrong response', () => {
     const asked: string[] = [];
     const { node } = nodeOf({ find: (username) => (asked.push(username), undefined) });
     assert.is(tryOn(node, { username: 'nobody' }), 'challenge wrong-response failure');
     assert.equal(asked, ['nobody']);
   });
 
-  it('lets nobody in by an algorithm for which no secret is kept', () => {
+  it('rejects an algorithm for which the user has no stored secret', () => {
     const { node } = nodeOf({ find: () => ({ sha256: ha1Of('SHA-256', '103', REALM, PASSWORD) }) });
     assert.is(tryOn(node), 'accepted 103');
     assert.is(tryOn(node, { algorithm: 'MD5' }), 'challenge wrong-response failure');
   });
 
-  it('binds an answer to its method, and not to the Request-URI, which proxies change and some clients write otherwise', () => {
+  it('binds a response to the method but not to the Request-URI, which proxies and clients may rewrite', () => {
     const { node } = nodeOf();
     const nonce = nonceOf(node.challenges(false)[0]);
     const register = valueOf({ nonce });
@@ -166,17 +166,17 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(node, { uri: 'sip:other.example' }), 'accepted 103');
   });
 
-  it('lets a request pass once and a higher count after it', () => {
+  it('accepts each nonce count once', () => {
     const { node } = nodeOf();
     const nonce = nonceOf(node.challenges(false)[0]);
     assert.is(tryOn(node, { nonce }), 'accepted 103');
     assert.is(tryOn(node, { nonce }), 'challenge replayed stale');
     assert.is(tryOn(node, { nonce, count: 3 }), 'accepted 103');
-    assert.is(tryOn(node, { nonce, count: 2 }), 'accepted 103', 'overtaken on the way');
+    assert.is(tryOn(node, { nonce, count: 2 }), 'accepted 103', 'reordered in transit');
     assert.is(tryOn(node, { nonce, count: 2 }), 'challenge replayed stale');
   });
 
-  it('says stale of an old nonce only to who knows the password', async () => {
+  it('marks an expired nonce as stale only if the password is correct', async () => {
     const { node, clock } = nodeOf();
     const nonce = nonceOf(node.challenges(false)[0]);
     await clock.advance(60_000);
@@ -187,13 +187,13 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(node), 'accepted 103');
   });
 
-  it('understands the nonce of its partner, whatever the address', () => {
+  it('accepts a nonce issued by the partner for another address', () => {
     const { node: a } = nodeOf();
     const { node: b } = nodeOf({ addressId: 'b' });
     assert.is(tryOn(b, { nonce: nonceOf(a.challenges(false)[0]) }), 'accepted 103');
   });
 
-  it('takes a nonce of a partner whose clock is far off for an old one', () => {
+  it("treats the partner's nonce as expired if the clock offset is too large", () => {
     for (const [offMs, said] of [
       [9_000, 'accepted 103'],
       [11_000, 'challenge expired stale'],
@@ -205,7 +205,7 @@ spec('digest-authenticator', (it) => {
     }
   });
 
-  it('is not moved by a wall clock that steps', async () => {
+  it('is unaffected by wall clock steps', async () => {
     const { node, clock } = nodeOf();
     const nonce = nonceOf(node.challenges(false)[0]);
     assert.is(tryOn(node, { nonce }), 'accepted 103');
@@ -218,7 +218,7 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(node), 'accepted 103');
   });
 
-  it('knows a forged nonce by any single character', () => {
+  it('detects a change to any single character of a nonce', () => {
     const { node } = nodeOf();
     const nonce = nonceOf(node.challenges(false)[0]);
     for (let at = 0; at < nonce.length; at += 1) {
@@ -237,7 +237,7 @@ spec('digest-authenticator', (it) => {
       assert.is(tryOn(node, { nonce: forged }), 'challenge forged-nonce failure', forged.slice(0, 60));
   });
 
-  it('takes nonces of another key and of another realm for forged', () => {
+  it('treats a nonce from another key or realm as forged', () => {
     const { node } = nodeOf();
     for (const options of [{ key: Buffer.alloc(32, 8) }, { realm: 'elsewhere' }]) {
       const nonce = nonceOf(nodeOf(options).node.challenges(false)[0]);
@@ -245,7 +245,7 @@ spec('digest-authenticator', (it) => {
     }
   });
 
-  it('refuses what a new challenge would not change', () => {
+  it('rejects without a new challenge if the credentials are malformed or unsupported', () => {
     const { node } = nodeOf();
     for (const [change, why] of [
       [['username="103"', "username*=UTF-8''103"], 'hidden-username'],
@@ -265,7 +265,7 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(nodeOf({ algorithms: ['MD5'] }).node), 'refused algorithm-not-offered failure');
   });
 
-  it('takes a wrong response of any form', () => {
+  it('treats a response of the wrong length as a wrong password', () => {
     const { node } = nodeOf();
     for (const change of [
       ['response="', 'response="0'],
@@ -274,7 +274,7 @@ spec('digest-authenticator', (it) => {
       assert.is(tryOn(node, { change }), 'challenge wrong-response failure');
   });
 
-  it('keeps a bounded number of nonces, and takes those it had to forget for used up', async () => {
+  it('bounds the nonce cache and treats evicted nonces as used', async () => {
     const { node, clock } = nodeOf({ nonceCountsMax: 50 });
     const first = nonceOf(node.challenges(false)[0]);
     assert.is(tryOn(node, { nonce: first }), 'accepted 103');
@@ -287,12 +287,12 @@ spec('digest-authenticator', (it) => {
     assert.is(tryOn(node), 'accepted 103');
   });
 
-  it('lets a fresh nonce in even when all the others are of the same millisecond', () => {
+  it('accepts a new nonce even if the evicted ones date from the same millisecond', () => {
     const { node } = nodeOf({ nonceCountsMax: 1 });
     for (let index = 0; index < 5; index += 1) assert.is(tryOn(node), 'accepted 103');
   });
 
-  it('forgets nonces that are too old', async () => {
+  it('discards expired nonces', async () => {
     const { node, clock } = nodeOf();
     for (let index = 0; index < 20; index += 1) tryOn(node);
     await clock.advance(60_001);
@@ -300,7 +300,7 @@ spec('digest-authenticator', (it) => {
     assert.is(node.noncesKept, 1);
   });
 
-  it('is refused with a short key, a realm that needs escapes, or a long address id', () => {
+  it('throws on a short key, a realm that needs escaping or a long address ID', () => {
     for (const options of [
       { key: Buffer.alloc(31) },
       { realm: '' },
@@ -314,7 +314,7 @@ spec('digest-authenticator', (it) => {
     }
   });
 
-  it('never throws and lets nothing in that differs in what counts, whatever the header holds', (t) => {
+  it('never throws or accepts a wrong password when the header is mutated', (t) => {
     const { node } = nodeOf();
     const seen = new Set<string>();
     for (let round = 0; round < 2000; round += 1) {
@@ -328,7 +328,7 @@ spec('digest-authenticator', (it) => {
     assert.ok(seen.size >= 6, [...seen].join());
   });
 
-  it('reads 64 kB of hostile header within the time of a slice', () => {
+  it('parses a 64 kB hostile header in linear time', () => {
     const { node } = nodeOf();
     const piece = ['a=b,', '"\\"', ' ', 'nonce="",', '=', 'username="'];
     const startMs = cpuTimeMs();

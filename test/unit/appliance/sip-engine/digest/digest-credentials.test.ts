@@ -8,7 +8,7 @@ import { assert, spec } from '../../../../support/spec.js';
 const LEAST = 'username="u", realm="r", nonce="n", uri="sip:h", response="0"';
 
 spec('digest-credentials', (it) => {
-  it('reads what phones write, however they write it', () => {
+  it('parses variations in case, spacing and quoting', () => {
     const value =
       ' dIgEsT\tusername = "a \\"b\\"" ,realm="r",nonce="n=",uri="sip:1@h;transport=tcp",response="ff",' +
       'algorithm=SHA-256,cnonce="c\\\\d",opaque="",qop="auth",NC=0000000a,other=thing';
@@ -26,26 +26,26 @@ spec('digest-credentials', (it) => {
     });
   });
 
-  it('reads a name in UTF-8', () => {
+  it('decodes a UTF-8 username', () => {
     const wire = Buffer.from('Digest username="护士", realm="r", nonce="n", uri="u", response=""').toString(
       'latin1',
     );
     assert.is(parseDigestCredentials(wire)?.username, '护士');
   });
 
-  it('has nothing to say about other schemes', () => {
+  it('returns undefined for other schemes', () => {
     assert.is(parseDigestCredentials('Basic dXNlcjpwYXNz'), undefined);
     assert.is(parseDigestCredentials('Bearer a.b.c'), undefined);
   });
 
-  it('sees that a name is hidden', () => {
+  it('detects userhash and username*', () => {
     assert.ok(parseDigestCredentials(`Digest ${LEAST}, userhash=true`)?.hidesUsername);
     assert.not.ok(parseDigestCredentials(`Digest ${LEAST}, userhash=false`)?.hidesUsername);
     const extended = LEAST.replace('username="u"', "username*=UTF-8''u");
     assert.ok(parseDigestCredentials(`Digest ${extended}`)?.hidesUsername);
   });
 
-  it('refuses what two readers would read differently', () => {
+  it('rejects malformed or ambiguous credentials', () => {
     for (const value of [
       '',
       'Digest',
@@ -67,7 +67,7 @@ spec('digest-credentials', (it) => {
     }
   });
 
-  it('takes eight hexadecimal digits for a count, and no zero', () => {
+  it('accepts only eight hexadecimal digits as a nonce count, and not zero', () => {
     assert.is(findNonceCount('00000001'), 1);
     assert.is(findNonceCount('fFfFfFfF'), 0xffffffff);
     for (const bad of [

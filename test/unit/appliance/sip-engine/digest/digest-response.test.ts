@@ -6,7 +6,7 @@ import {
 } from '../../../../../appliance/sip-engine/digest/digest-response.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** RFC 7616 section 3.9.1. */
+/** Test vectors from RFC 7616 section 3.9.1. */
 const RFC_7616 = {
   username: 'Mufasa',
   realm: 'http-auth@example.org',
@@ -26,15 +26,15 @@ const RFC_7616 = {
 
 spec('digest-response', (it) => {
   for (const algorithm of ['MD5', 'SHA-256'] as const satisfies readonly DigestAlgorithm[]) {
-    it(`gives the response of RFC 7616 3.9.1 with ${algorithm}`, () => {
+    it(`computes the response of RFC 7616 3.9.1 with ${algorithm}`, () => {
       const { username, realm, password, input, responses } = RFC_7616;
       const ha1 = ha1Of(algorithm, username, realm, password);
       assert.is(digestResponseOf(algorithm, ha1, input), responses[algorithm]);
     });
   }
 
-  it('takes names and passwords as UTF-8', () => {
-    // printf 'Jäger:r:护士' | md5sum, in a terminal with UTF-8
+  it('encodes usernames and passwords as UTF-8', () => {
+    // Expected value from `printf 'Jäger:r:护士' | md5sum` in a UTF-8 terminal.
     assert.is(ha1Of('MD5', 'Jäger', 'r', '护士'), 'e7693c42b82acfb8720425257d910cd3');
   });
 

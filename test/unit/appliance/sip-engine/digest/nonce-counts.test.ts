@@ -2,7 +2,7 @@ import { NonceCounts } from '../../../../../appliance/sip-engine/digest/nonce-co
 import { assert, spec } from '../../../../support/spec.js';
 
 spec('nonce-counts', (it) => {
-  it('lets each count of a nonce pass once', () => {
+  it('accepts each count of a nonce once', () => {
     const counts = new NonceCounts(10);
     assert.ok(counts.use('n', 1, 1));
     assert.not.ok(counts.use('n', 1, 1));
@@ -11,7 +11,7 @@ spec('nonce-counts', (it) => {
     assert.not.ok(counts.use('n', 1, 1));
   });
 
-  it('lets counts pass that a network has reordered, once each, as far as the window reaches', () => {
+  it('accepts reordered counts once each within the window', () => {
     const counts = new NonceCounts(10);
     assert.ok(counts.use('n', 1, 40));
     assert.ok(counts.use('n', 1, 9), '31 behind the highest');
@@ -23,19 +23,19 @@ spec('nonce-counts', (it) => {
     assert.ok(counts.use('n', 1, 39));
   });
 
-  it('never lets a count pass twice, whatever the order', (t) => {
+  it('never accepts a count twice in any order', (t) => {
     const counts = new NonceCounts(10);
     const passed = new Set<number>();
     for (let round = 0; round < 5000; round += 1) {
       const count = Math.max(1, Math.floor(round / 10) + t.rng.integer(-45, 45));
       if (!counts.use('n', 1, count)) continue;
-      assert.not.ok(passed.has(count), `count ${String(count)} again`);
+      assert.not.ok(passed.has(count), `count ${String(count)} accepted twice`);
       passed.add(count);
     }
     assert.ok(passed.size > 300, `${String(passed.size)} passed`);
   });
 
-  it('keeps what was used when the count jumps by the width of the window and beyond', () => {
+  it('remembers used counts after a jump of the window size or more', () => {
     for (const jump of [31, 32, 33, 64, 0xfffffffe]) {
       const counts = new NonceCounts(10);
       assert.ok(counts.use('n', 1, 1));
@@ -45,7 +45,7 @@ spec('nonce-counts', (it) => {
     }
   });
 
-  it('takes a nonce that it had to remove for used up, and so every other one that is not younger', () => {
+  it('treats an evicted nonce, and any unknown one that is not newer, as used', () => {
     const counts = new NonceCounts(2);
     assert.ok(counts.use('a', 10, 1));
     assert.ok(counts.use('b', 20, 1));
@@ -57,7 +57,7 @@ spec('nonce-counts', (it) => {
     assert.ok(counts.use('d', 11, 1));
   });
 
-  it('takes a nonce that it forgot because of its age for used up', () => {
+  it('treats a nonce discarded for its age as used', () => {
     const counts = new NonceCounts(10);
     assert.ok(counts.use('a', 10, 1));
     assert.ok(counts.use('b', 20, 1));
@@ -68,13 +68,13 @@ spec('nonce-counts', (it) => {
     assert.ok(counts.use('b', 20, 2));
   });
 
-  it('stays within its bound', () => {
+  it('stays within its size limit', () => {
     const counts = new NonceCounts(100);
     for (let index = 0; index < 10_000; index += 1) counts.use(`n${String(index)}`, index, 1);
     assert.is(counts.size, 100);
   });
 
-  it('is refused without room for one nonce', () => {
+  it('throws if the capacity is zero', () => {
     assert.throws(() => new NonceCounts(0), RangeError);
   });
 });

@@ -1,12 +1,14 @@
-/** What an application wants sent, taken apart: it is trusted, what it passes on is not. */
+/**
+ * Tests the parsing of messages from an application. The application is trusted, but values that it forwards are not.
+ */
 import {
   findApplicationHeader,
   parseApplicationMessage,
 } from '../../../../../appliance/sip-engine/engine/application-message.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec('a message of an application', (it) => {
-  it('is a request: method, URI, headers and body', () => {
+spec('application message parsing', (it) => {
+  it('parses the method, URI, headers and body of a request', () => {
     const text = 'INVITE sip:a@b SIP/2.0\r\nSubject: x\r\nContent-Type: text/plain\r\n\r\nHello\r\n\r\nagain';
     const { method, uri, status, headers, body } = parseApplicationMessage(text);
     assert.equal([method, uri, status], ['INVITE', 'sip:a@b', 0]);
@@ -17,18 +19,18 @@ spec('a message of an application', (it) => {
     assert.is(body.toString(), 'Hello\r\n\r\nagain');
   });
 
-  it('is a response: status and reason, which may be missing', () => {
+  it('parses the status and optional reason of a response', () => {
     const { method, status, reason } = parseApplicationMessage('SIP/2.0 486 Busy Here\r\n\r\n');
     assert.equal([method, status, reason], ['', 486, 'Busy Here']);
     assert.equal(parseApplicationMessage('SIP/2.0 486\r\n').status, 486);
   });
 
-  it('may have no headers, no body, no end of line', () => {
+  it('accepts a message without headers, body or line ending', () => {
     const { method, headers, body } = parseApplicationMessage('BYE sip:placeholder SIP/2.0');
     assert.equal([method, headers.length, body.length], ['BYE', 0, 0]);
   });
 
-  it('never throws, whatever it is', () => {
+  it('never throws on malformed input', () => {
     for (const text of [
       '',
       '\r\n',
@@ -44,7 +46,7 @@ spec('a message of an application', (it) => {
     assert.ok(Number.isNaN(parseApplicationMessage('SIP/2.0 abc').status));
   });
 
-  it('has its headers by their usual names: short ones, other cases, and X- as written', () => {
+  it('normalises compact and mixed-case header names but keeps X- names as written', () => {
     const lines = [
       'f: <sip:a@b>',
       'i: 1',
@@ -61,7 +63,7 @@ spec('a message of an application', (it) => {
     );
   });
 
-  it('may not say what is the engine’s to say, in any spelling', () => {
+  it('drops headers that the engine controls, in any spelling', () => {
     const lines = [
       'Via: x',
       'v: x',
@@ -74,7 +76,7 @@ spec('a message of an application', (it) => {
     assert.equal(parseApplicationMessage(`BYE sip:a SIP/2.0\r\n${lines.join('\r\n')}\r\n\r\n`).headers, []);
   });
 
-  it('keeps the order and the number of headers of one name', () => {
+  it('keeps repeated headers in order', () => {
     const { headers } = parseApplicationMessage('BYE sip:a SIP/2.0\r\nX-A: 2\r\nX-B: 0\r\nX-A: 1\r\n\r\n');
     assert.equal(
       headers.map(({ name, value }) => `${name}=${value}`),
@@ -84,7 +86,7 @@ spec('a message of an application', (it) => {
     assert.is(findApplicationHeader({ headers }, 'X-C'), undefined);
   });
 
-  it('cannot smuggle a line into a value, a reason or a header name', () => {
+  it('prevents line injection through a value, a reason or a header name', () => {
     const text =
       'SIP/2.0 486 Bu\nsy\r\nX-A: 1\nX-B: 2\r\nX-C: 3\rX-D: 4\r\nX-\nE: 5\r\nX-F: \u0000\u007f6\r\n\r\n';
     const { reason, headers } = parseApplicationMessage(text);
@@ -95,7 +97,7 @@ spec('a message of an application', (it) => {
     );
   });
 
-  it('takes colons, blanks and nothing in values', () => {
+  it('accepts colons, spaces and empty strings as values', () => {
     const { headers } = parseApplicationMessage(
       ['BYE sip:a SIP/2.0', 'X-A :  a: b ', 'X-B:', '', ''].join('\r\n'),
     );
@@ -105,7 +107,7 @@ spec('a message of an application', (it) => {
     );
   });
 
-  it('is UTF-8 on the wire', () => {
+  it('encodes headers and body as UTF-8', () => {
     const { headers, body } = parseApplicationMessage('BYE sip:a SIP/2.0\r\nX-A: ü\r\n\r\nü');
     assert.is(headers[0]?.value, Buffer.from('ü').toString('latin1'));
     assert.is(body.length, 2);

@@ -1,7 +1,7 @@
-/** Calls in the states that tests begin with. */
+/** Helpers that bring a call into the state from which a test starts. */
 import { EngineBench, SDP, type BenchOptions } from './engine-bench.js';
 import type { ApplicationOptions, VirtualApplication } from './virtual-application.js';
-import type { PhoneCall, RequestSaid, VirtualPhone } from './virtual-phone.js';
+import type { PhoneCall, PhoneRequestOptions, VirtualPhone } from './virtual-phone.js';
 import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
 
 export interface Stage {
@@ -26,45 +26,48 @@ export function stage(options: BenchOptions = {}, application: Partial<Applicati
   return { bench, app: bench.application(application), phone: bench.phone('alice', 50) };
 }
 
-/** Alice has called; the application has her INVITE. */
-export function ringing(on: Stage = stage(), said: RequestSaid = {}): Stage & { readonly call: PhoneCall } {
+/** Alice has called and the application has received the INVITE. */
+export function ringing(
+  on: Stage = stage(),
+  said: PhoneRequestOptions = {},
+): Stage & { readonly call: PhoneCall } {
   const call = on.phone.call();
   call.invite(said);
-  forget(on);
+  clearReceived(on);
   return { ...on, call };
 }
 
-/** The application has answered and Alice has acknowledged. */
-export function answered(on: Stage = stage(), said: RequestSaid = {}): CallOnStage {
+/** The application has answered and Alice has sent the ACK. */
+export function answered(on: Stage = stage(), said: PhoneRequestOptions = {}): CallOnStage {
   const { call } = ringing(on, said);
   on.app.answer('INVITE', 200, {}, SDP);
   call.ack(on.phone.last('200 INVITE'));
   const { dialogId } = on.app.last('ACK');
-  forget(on);
+  clearReceived(on);
   return { ...on, call, dialogId };
 }
 
-/** The application calls Alice; her phone has the INVITE. */
+/** The application has called Alice and the phone has received the INVITE. */
 export function calling(on: Stage = stage(), body = SDP): OutgoingCall {
   on.app.request('INVITE sip:alice@10.77.1.50', { From: '<sip:100@hospital.example>' }, body);
   const invite = on.phone.last('INVITE');
   const { transactionId } = on.app.last('sent INVITE');
-  forget(on);
+  clearReceived(on);
   return { ...on, invite, call: on.phone.call(invite), transactionId };
 }
 
-/** Alice has answered and the application has acknowledged. */
+/** Alice has answered and the application has sent the ACK. */
 export function connected(on: Stage = stage()): CallOnStage {
   const { call, invite } = calling(on);
   call.respond(invite, 200, { body: SDP });
   const { dialogId } = on.app.last('200 INVITE');
   on.app.requestInDialog(dialogId, 'ACK');
-  forget(on);
+  clearReceived(on);
   return { ...on, call, dialogId };
 }
 
-/** What comes is looked at from now on. */
-export function forget({ app, phone }: Stage): void {
+/** Discards the messages received so far, so that later assertions see only new ones. */
+export function clearReceived({ app, phone }: Stage): void {
   app.take();
   phone.take();
 }

@@ -1,6 +1,7 @@
 /**
- * A whole SipEngine on virtual time: phones and applications stand around it, and what it sends reaches the phone at
- * that address at once. Time passes only in `advance`; loss, delay and repetition are what a test does or leaves out.
+ * Runs a complete `SipEngine` on virtual time with virtual phones and applications. A message from the engine reaches
+ * the phone at its destination address immediately. Time passes only in `advance`, and tests simulate loss, delay and
+ * retransmission themselves.
  */
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
@@ -19,11 +20,11 @@ import { nameOf, VirtualPhone } from './virtual-phone.js';
 
 export { SDP } from './virtual-phone.js';
 
-/** The service addresses: `a` and `b`, each with UDP and TCP. */
+/** The service addresses `a` and `b`, each listening on UDP and TCP. */
 export const ADDRESS_A = '10.77.0.11';
 export const ADDRESS_B = '10.77.0.12';
-/** What ACK and PRACK time-outs and transactions last: 64 * T1. */
-export const GIVE_UP_MS = 32_000;
+/** The ACK, PRACK and transaction timeout: 64 * T1. */
+export const TRANSACTION_TIMEOUT_MS = 32_000;
 
 const SETTINGS: EngineSettings = {
   t1Ms: 500,
@@ -64,30 +65,30 @@ export interface BenchOptions {
   readonly identify?: Identify;
   readonly transactionsMax?: number;
   readonly proxyKey?: Buffer;
-  /** Default: UDP and TCP only. */
+  /** Whether TLS is available. By default only UDP and TCP are. */
   readonly hasTls?: boolean;
-  /** Default: every address is here. */
+  /** Whether this node holds an address. By default it holds all of them. */
   readonly isHeld?: (address: string) => boolean;
 }
 
-function placeKey(protocol: string, address: string, port: number): string {
+function endpointKey(protocol: string, address: string, port: number): string {
   return `${protocol} ${address} ${String(port)}`;
 }
 
 export class EngineBench {
   readonly clock: FakeClock;
   readonly engine: SipEngine;
-  /** Everything that left, in its order. */
+  /** Every message that the engine sent, in order. */
   readonly sent: Sent[] = [];
-  /** Requests that came, by what tells their responses. */
+  /** Received requests, keyed by `keyOf`. */
   readonly received = new Map<string, SipMessage>();
-  /** Host names that can be resolved; a promise is answered when the test says so. */
+  /** Resolvable host names. A promise lets the test control when the lookup completes. */
   readonly hosts = new Map<string, readonly ResolvedTarget[] | Promise<readonly ResolvedTarget[]>>();
-  /** Streams that are open. */
+  /** IDs of the open connections. */
   readonly connections = new Set<number>();
-  /** What is sent to its addresses reaches it a moment later. */
+  /** The partner engine. Messages sent to its address are delivered on the next clock tick. */
   partner: { readonly address: string; readonly bench: EngineBench } | undefined;
-  /** True for flows over which nothing can be sent. */
+  /** Returns true for flows on which sending fails. */
   isDown: (flow: SipFlow) => boolean = () => false;
   readonly #phones = new Map<string, VirtualPhone>();
   readonly #network = {
@@ -139,7 +140,10 @@ export class EngineBench {
     });
   }
 
-  /** @param host last number of its address in 10.77.1.0/24 */
+  /**
+   * Creates a virtual phone.
+   * @param host The last octet of its address in 10.77.1.0/24.
+   */
   phone(user: string, host: number, changes: Partial<SipFlow> = {}): VirtualPhone {
     const protocol = changes.protocol ?? 'udp';
     const flow: SipFlow = {
@@ -153,23 +157,23 @@ export class EngineBench {
     };
     if (flow.connectionId !== undefined) this.connections.add(flow.connectionId);
     const phone = new VirtualPhone(this.#network, user, flow);
-    this.place(phone, protocol, flow.remoteAddress, flow.remotePort);
+    this.attachPhone(phone, protocol, flow.remoteAddress, flow.remotePort);
     return phone;
   }
 
-  /** The service address has moved here: what the phone sends comes to this engine, which reaches it. */
+  /** Connects the phone to this engine in both directions, as when the service address has moved here. */
   moveHere(phone: VirtualPhone): void {
     const { protocol, remoteAddress, remotePort } = phone.flow;
     phone.network = this.#network;
-    this.place(phone, protocol, remoteAddress, remotePort);
+    this.attachPhone(phone, protocol, remoteAddress, remotePort);
   }
 
-  /** What is sent to this place reaches the phone as well. */
-  place(phone: VirtualPhone, protocol: SipProtocol, address: string, port: number): void {
-    this.#phones.set(placeKey(protocol, address, port), phone);
+  /** Also delivers messages for this endpoint to the phone. */
+  attachPhone(phone: VirtualPhone, protocol: SipProtocol, address: string, port: number): void {
+    this.#phones.set(endpointKey(protocol, address, port), phone);
   }
 
-  /** Connected and authenticated. */
+  /** Creates an application that is connected and authenticated. */
   application(options: Partial<ApplicationOptions> = {}): VirtualApplication {
     this.#applications += 1;
     const id = options.id ?? `app${String(this.#applications)}`;
@@ -178,7 +182,7 @@ export class EngineBench {
     return application;
   }
 
-  /** Its connection breaks. */
+  /** Simulates the loss of the application's control connection. */
   loseApplication(application: VirtualApplication): void {
     application.isAlive = false;
     this.engine.onApplicationGone(application);
@@ -188,17 +192,17 @@ export class EngineBench {
     return this.clock.advance(ms);
   }
 
-  /** Lets what waits for nothing but its turn run. */
+  /** Runs the tasks that are already due, without advancing time. */
   settle(): Promise<void> {
     return this.clock.advance(0);
   }
 
-  /** Milliseconds at which messages with this name left. */
+  /** Returns the times, in milliseconds, at which messages with this name were sent. */
   times(name: string): number[] {
     return this.sent.filter(({ message }) => nameOf(message) === name).map(({ atMs }) => atMs);
   }
 
-  /** Of a request and of its responses. */
+  /** Returns the key that a request shares with its responses: Via branch and CSeq method. */
   keyOf({ via, cseq }: SipMessage): string {
     return `${via.branch ?? ''} ${cseq.method}`;
   }
@@ -241,6 +245,6 @@ export class EngineBench {
       });
       return;
     }
-    this.#phones.get(placeKey(protocol, remoteAddress, remotePort))?.received.push(parsed.message);
+    this.#phones.get(endpointKey(protocol, remoteAddress, remotePort))?.received.push(parsed.message);
   }
 }

@@ -1,10 +1,12 @@
-/** Messages that cross (RFC 5407 sections 2 and 3), are lost, come twice, or come from two branches of a fork. */
+/**
+ * Tests messages that cross (RFC 5407 sections 2 and 3), are lost, are duplicated or come from two branches of a fork.
+ */
 import { assert, spec } from '../../../../support/spec.js';
-import { answered, calling, connected, forget, ringing, stage } from './bench-calls.js';
-import { EngineBench, GIVE_UP_MS, SDP } from './engine-bench.js';
+import { answered, calling, connected, clearReceived, ringing, stage } from './bench-calls.js';
+import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from './engine-bench.js';
 
-spec('CANCEL that crosses', (it) => {
-  it('a 200 of ours: it gets 200, the call stands until BYE (RFC 5407 2.2, RFC 3261 9.2)', () => {
+spec('CANCEL races', (it) => {
+  it('answers a CANCEL that crosses the 200 and keeps the call until BYE (RFC 5407 2.2, RFC 3261 9.2)', () => {
     const { app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     call.cancel();
@@ -16,14 +18,14 @@ spec('CANCEL that crosses', (it) => {
     assert.is(app.take(), 'sent 200 INVITE, ACK, BYE, sent 200 BYE');
   });
 
-  it('a 180 of ours: the call is given up', () => {
+  it('ends the INVITE with 487 when a CANCEL crosses the 180', () => {
     const { app, phone, call } = ringing();
     app.answer('INVITE', 180);
     call.cancel();
     assert.is(phone.take(), '180 INVITE, 200 CANCEL, 487 INVITE');
   });
 
-  it('a refusal of ours: it gets 200 and nothing else', () => {
+  it('sends only 200 to a CANCEL that crosses a rejection', () => {
     const { app, phone, call } = ringing();
     app.answer('INVITE', 486);
     call.cancel();
@@ -31,7 +33,7 @@ spec('CANCEL that crosses', (it) => {
     assert.is(app.take(), 'sent 486 INVITE');
   });
 
-  it('a 200 of the peer: acknowledged, then ended by the engine (RFC 5407 2.2)', () => {
+  it("sends ACK and BYE when the peer's 200 crosses an outgoing CANCEL (RFC 5407 2.2)", () => {
     const { bench, app, phone, invite, call, transactionId } = calling();
     call.respond(invite, 180);
     app.cancel(transactionId);
@@ -44,7 +46,7 @@ spec('CANCEL that crosses', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('a 180 of the peer: it is sent as soon as the 180 is here', () => {
+  it("sends a held CANCEL as soon as the peer's 180 arrives", () => {
     const { app, phone, invite, call, transactionId } = calling();
     app.cancel(transactionId);
     call.respond(invite, 180);
@@ -53,23 +55,23 @@ spec('CANCEL that crosses', (it) => {
     assert.is(app.take(), 'sent CANCEL, 180 INVITE, 487 INVITE');
   });
 
-  it('a refusal of the peer: too late, and the application is told so', () => {
+  it("reports an error for a CANCEL after the peer's rejection", () => {
     const { app, invite, call, transactionId } = calling();
     call.respond(invite, 486);
     app.cancel(transactionId);
     assert.is(app.take(), `486 INVITE, NOK unable to cancel unknown transaction id: ${transactionId}`);
   });
 
-  it('a 487 that never comes: after 64 * T1 the INVITE counts as over (RFC 3261 9.1)', async () => {
+  it('times out a cancelled INVITE after 64 * T1 if no 487 arrives (RFC 3261 9.1)', async () => {
     const { bench, app, invite, call, transactionId } = calling();
     call.respond(invite, 180);
     app.cancel(transactionId);
-    await bench.advance(GIVE_UP_MS + 1000);
+    await bench.advance(TRANSACTION_TIMEOUT_MS + 1000);
     assert.is(app.take(), '180 INVITE, sent CANCEL, 408 INVITE');
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('nothing: 481', () => {
+  it('answers a CANCEL that matches no transaction with 481', () => {
     const { phone } = stage();
     const call = phone.call();
     call.branch = 'z9hG4bK-none';
@@ -77,7 +79,7 @@ spec('CANCEL that crosses', (it) => {
     assert.is(phone.take(), '481 CANCEL');
   });
 
-  it('the answer to a re-INVITE under way: that change alone is given up', () => {
+  it('cancels a pending re-INVITE without ending the call', () => {
     const { app, phone, call } = answered();
     call.request('INVITE', { body: SDP });
     call.cancel();
@@ -88,8 +90,8 @@ spec('CANCEL that crosses', (it) => {
   });
 });
 
-spec('BYE that crosses', (it) => {
-  it('our BYE: both are answered 200 (RFC 5407 3.1.2)', () => {
+spec('BYE races', (it) => {
+  it('completes two crossing BYEs with 200 (RFC 5407 3.1.2)', () => {
     const { bench, app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'BYE');
     call.request('BYE');
@@ -100,7 +102,7 @@ spec('BYE that crosses', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('our re-INVITE: the BYE is answered, the refusal of the re-INVITE acknowledged (RFC 5407 3.1.3)', () => {
+  it('answers a BYE that crosses an outgoing re-INVITE and acknowledges the rejection (RFC 5407 3.1.3)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.request('BYE');
@@ -110,21 +112,21 @@ spec('BYE that crosses', (it) => {
     assert.is(app.take(), 'sent INVITE, BYE, sent 200 BYE, 481 INVITE');
   });
 
-  it('our re-INVITE, of which the peer then says nothing more: it is given up in the end', async () => {
+  it("cancels an outgoing re-INVITE that stays unanswered after the peer's BYE", async () => {
     const { bench, app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(phone.last('INVITE'), 100);
     call.request('BYE');
     app.answer('BYE', 200);
     assert.is(phone.take(), 'INVITE, 200 BYE');
-    await bench.advance(GIVE_UP_MS + 100);
+    await bench.advance(TRANSACTION_TIMEOUT_MS + 100);
     assert.is(phone.take(), 'CANCEL');
-    await bench.advance(GIVE_UP_MS + 1000);
+    await bench.advance(TRANSACTION_TIMEOUT_MS + 1000);
     assert.is(app.take(), 'sent INVITE, 100 INVITE, BYE, sent 200 BYE, 408 INVITE');
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('our re-INVITE that the peer had accepted: its 200 is acknowledged (RFC 5407 3.1.3)', () => {
+  it("acknowledges a 200 to a re-INVITE that arrives after the peer's BYE (RFC 5407 3.1.3)", () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.request('BYE');
@@ -134,14 +136,14 @@ spec('BYE that crosses', (it) => {
     assert.ok(phone.take().includes('ACK'));
   });
 
-  it('a re-INVITE of the peer: it is refused, the BYE goes its way (RFC 5407 3.1.3)', () => {
+  it('rejects a re-INVITE that crosses an outgoing BYE with 481 (RFC 5407 3.1.3)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'BYE');
     call.request('INVITE', { body: SDP });
     assert.is(phone.take(), 'BYE, 481 INVITE');
   });
 
-  it('our re-INVITE when the application ends the call meanwhile: that is given up first (facts 2.6)', () => {
+  it("cancels a pending outgoing re-INVITE before sending the application's BYE (facts 2.6)", () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(phone.last('INVITE'), 100);
@@ -149,17 +151,17 @@ spec('BYE that crosses', (it) => {
     assert.is(phone.take(), 'INVITE, CANCEL, BYE');
   });
 
-  it('a pending re-INVITE of the peer: that is answered before the dialog is forgotten (RFC 3261 15.1.2)', () => {
+  it("answers the peer's pending re-INVITE with 487 before removing the dialog (RFC 3261 15.1.2)", () => {
     const { app, phone, call } = answered();
     call.request('INVITE', { body: SDP });
     call.request('BYE');
     app.answer('BYE', 200);
-    const told = phone.take();
-    assert.ok(told.includes('487 INVITE'), told);
-    assert.ok(told.endsWith('200 BYE'), told);
+    const received = phone.take();
+    assert.ok(received.includes('487 INVITE'), received);
+    assert.ok(received.endsWith('200 BYE'), received);
   });
 
-  it('an INVITE that rings: 487 for the INVITE, and the application is told (RFC 3261 15.1.2)', () => {
+  it('answers a ringing INVITE with 487 on BYE and notifies the application (RFC 3261 15.1.2)', () => {
     const { bench, app, phone, call } = ringing();
     app.answer('INVITE', 180);
     call.learn(phone.last('180 INVITE'));
@@ -170,7 +172,7 @@ spec('BYE that crosses', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('the ACK: the call is over, the 200 is not repeated (RFC 5407 3.1.1)', async () => {
+  it('ends the call and stops retransmitting the 200 when a BYE overtakes the ACK (RFC 5407 3.1.1)', async () => {
     const { bench, app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     call.learn(phone.last('200 INVITE'));
@@ -182,7 +184,7 @@ spec('BYE that crosses', (it) => {
     assert.is(app.take(), 'sent 200 INVITE, BYE, sent 200 BYE');
   });
 
-  it('its own repetition: the answer is repeated, the application hears it once', () => {
+  it('repeats the response to a retransmitted BYE and delivers the BYE once', () => {
     const { app, phone, call } = answered();
     call.request('BYE');
     app.answer('BYE', 200);
@@ -192,8 +194,8 @@ spec('BYE that crosses', (it) => {
   });
 });
 
-spec('changes that cross', (it) => {
-  it('re-INVITE and our re-INVITE: 491 on both sides (RFC 5407 3.1.4, RFC 3261 14.2)', () => {
+spec('re-INVITE races', (it) => {
+  it('resolves glare with 491 on both sides (RFC 5407 3.1.4, RFC 3261 14.2)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     const ours = phone.last('INVITE');
@@ -201,12 +203,12 @@ spec('changes that cross', (it) => {
     assert.is(phone.take(), 'INVITE, 491 INVITE');
     call.respond(ours, 491);
     assert.is(app.take(), 'sent INVITE, 491 INVITE');
-    // Afterwards both may try again.
+    // Either side may retry afterwards.
     call.request('INVITE', { body: SDP });
     assert.is(app.take(), 'INVITE');
   });
 
-  it('a second re-INVITE of the application while one is under way is not sent (RFC 3261 14.1)', () => {
+  it('does not send a second re-INVITE while one is pending (RFC 3261 14.1)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
@@ -217,7 +219,7 @@ spec('changes that cross', (it) => {
     assert.is(phone.take(), 'ACK');
   });
 
-  it('a second re-INVITE of the peer before the first is answered gets 500 with Retry-After (RFC 3261 14.2)', () => {
+  it("rejects the peer's overlapping re-INVITE with 500 and Retry-After (RFC 3261 14.2)", () => {
     const { app, phone, call } = answered();
     call.request('INVITE', { body: SDP });
     call.request('INVITE', { body: SDP });
@@ -227,7 +229,7 @@ spec('changes that cross', (it) => {
     assert.is(app.take(), 'INVITE');
   });
 
-  it('re-INVITE that overtakes the ACK: both ACKs are told (RFC 5407 3.1.5)', async () => {
+  it('delivers both ACKs when a re-INVITE overtakes the first ACK (RFC 5407 3.1.5)', async () => {
     const { bench, app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     const first = phone.last('200 INVITE');
@@ -239,26 +241,26 @@ spec('changes that cross', (it) => {
     call.ack(first);
     call.ack(second);
     assert.is(app.take(), 'sent 200 INVITE, INVITE, sent 200 INVITE, ACK, ACK');
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     await bench.advance(60_000);
     assert.is(phone.take(), '');
     assert.is(app.take(), '');
   });
 
-  it('the ACK of the first INVITE is still asked for when that of a later one is here', async () => {
+  it('keeps retransmitting the first 200 after a later one is acknowledged', async () => {
     const { bench, app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     call.learn(phone.last('200 INVITE'));
     call.request('INVITE', { body: SDP });
     app.answer('INVITE', 200, {}, SDP);
     call.ack(phone.last('200 INVITE'));
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     await bench.advance(3000);
     assert.is(phone.last('200 INVITE').cseq.number, 1);
     assert.ok(phone.take().startsWith('200 INVITE'));
   });
 
-  it('an INVITE in an early dialog of our own INVITE gets 491 (RFC 3261 14.2)', () => {
+  it('rejects an INVITE in the early dialog of an outgoing INVITE with 491 (RFC 3261 14.2)', () => {
     const { phone, invite, call } = calling();
     call.respond(invite, 180);
     call.request('INVITE', { body: SDP });
@@ -266,22 +268,22 @@ spec('changes that cross', (it) => {
   });
 });
 
-spec('the ACK of our 200', (it) => {
-  it('is asked for at T1, doubling to T2, and without it the call ends after 64 * T1', async () => {
+spec('ACK for a sent 200', (it) => {
+  it('retransmits the 200 from T1 up to T2 and ends the call after 64 * T1 without an ACK', async () => {
     const { bench, app, phone } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     const { dialogId } = app.last('sent 200 INVITE');
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     const times = [0, 500, 1500, 3500, 7500, 11_500, 15_500, 19_500, 23_500, 27_500, 31_500];
     assert.equal(bench.times('200 INVITE'), times);
-    assert.equal(bench.times('BYE'), [GIVE_UP_MS]);
+    assert.equal(bench.times('BYE'), [TRANSACTION_TIMEOUT_MS]);
     assert.is(app.take(), 'sent 200 INVITE, unsolicited BYE');
     assert.is(app.last('unsolicited BYE').dialogId, dialogId);
     assert.is(phone.last('BYE').header('Reason'), 'SIP;cause=200;text="ACK timeout"');
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('is asked for over TCP as well, by the new connection of a phone whose old one has broken (13.3.1.4)', async () => {
+  it("retransmits the 200 over TCP too, on the phone's new connection (13.3.1.4)", async () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['invite', 'register'] });
     const phone = bench.phone('alice', 50, { protocol: 'tcp', connectionId: 7, remotePort: 41_234 });
@@ -292,7 +294,7 @@ spec('the ACK of our 200', (it) => {
     bench.engine.onConnectionClosed(phone.flow);
     phone.flow = { ...phone.flow, connectionId: 8, remotePort: 42_000 };
     bench.connections.add(8);
-    bench.place(phone, 'tcp', phone.flow.remoteAddress, 42_000);
+    bench.attachPhone(phone, 'tcp', phone.flow.remoteAddress, 42_000);
     phone.call().request('REGISTER', { headers: { Expires: '300' } });
     app.answer('REGISTER', 200);
     phone.take();
@@ -300,11 +302,11 @@ spec('the ACK of our 200', (it) => {
     assert.is(phone.take(), '200 INVITE');
     assert.is(bench.sent.at(-1)?.flow.connectionId, 8);
     call.ack(phone.last('200 INVITE'));
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(phone.take(), '');
   });
 
-  it('that was lost is sent again by the peer, and told once', async () => {
+  it('delivers a retransmitted ACK once', async () => {
     const { bench, app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     await bench.advance(600);
@@ -317,15 +319,15 @@ spec('the ACK of our 200', (it) => {
     assert.is(app.take(), 'sent 200 INVITE, ACK');
   });
 
-  it('for a re-INVITE that never comes ends the call, too', async () => {
+  it('ends the call if the ACK for a re-INVITE never arrives', async () => {
     const { bench, app, call } = answered();
     call.request('INVITE', { body: SDP });
     app.answer('INVITE', 200, {}, SDP);
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(app.take(), 'INVITE, sent 200 INVITE, unsolicited BYE');
   });
 
-  it('is waited for before a BYE of the application leaves (RFC 3261 15)', () => {
+  it("holds the application's BYE until the ACK arrives (RFC 3261 15)", () => {
     const { app, phone, call } = ringing();
     app.answer('INVITE', 200, {}, SDP);
     app.requestInDialog(app.last('sent 200 INVITE').dialogId, 'BYE');
@@ -335,19 +337,19 @@ spec('the ACK of our 200', (it) => {
     assert.is(app.take(), 'sent 200 INVITE, ACK, sent BYE');
   });
 
-  it('that belongs to nothing is dropped', () => {
+  it('drops an ACK that matches nothing', () => {
     const { app, phone, call } = answered();
     call.request('ACK', { cseq: 77 });
-    const stranger = phone.call();
-    stranger.remoteTag = 'nobody';
-    stranger.request('ACK');
+    const unrelated = phone.call();
+    unrelated.remoteTag = 'nobody';
+    unrelated.request('ACK');
     assert.is(phone.take(), '');
     assert.is(app.take(), '');
   });
 });
 
-spec('the 200 of the peer', (it) => {
-  it('that comes again gets the same ACK again, and is told once', async () => {
+spec('200 from the peer', (it) => {
+  it('resends the same ACK for a retransmitted 200 and delivers the 200 once', async () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 200, { body: SDP });
     app.requestInDialog(app.last('200 INVITE').dialogId, 'ACK', {}, '');
@@ -360,7 +362,7 @@ spec('the 200 of the peer', (it) => {
     assert.is(app.take(), '200 INVITE, sent ACK');
   });
 
-  it('that comes again after its transaction is forgotten gets its ACK as well', async () => {
+  it('acknowledges a retransmitted 200 after its transaction has ended', async () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 200, { body: SDP });
     app.requestInDialog(app.last('200 INVITE').dialogId, 'ACK');
@@ -370,13 +372,13 @@ spec('the 200 of the peer', (it) => {
     assert.is(phone.take(), 'ACK');
   });
 
-  it('from a second branch is acknowledged and that branch ended, the first call goes on (13.2.2.4)', () => {
+  it('sends ACK and BYE to a second branch and keeps the first call (13.2.2.4)', () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 180);
     call.respond(invite, 200, { body: SDP });
     const { dialogId } = app.last('200 INVITE');
     app.requestInDialog(dialogId, 'ACK');
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     const other = bench.phone('carol', 61);
     const fork = other.call(invite);
     fork.respond(invite, 200, { body: SDP });
@@ -392,7 +394,7 @@ spec('the 200 of the peer', (it) => {
     assert.is(app.take(), 'BYE');
   });
 
-  it('from a branch that had rung before ends that branch, too', () => {
+  it('sends ACK and BYE to a second branch that had an early dialog', () => {
     const { bench, app, phone, invite, call } = calling();
     const other = bench.phone('carol', 61);
     const fork = other.call(invite);
@@ -408,7 +410,7 @@ spec('the 200 of the peer', (it) => {
     assert.is(bench.engine.counts().dialogs.uac, 1);
   });
 
-  it('after all branches were given up by a refusal leaves no dialog behind', () => {
+  it('removes the early dialogs of all branches on a rejection', () => {
     const { bench, invite, call } = calling();
     const fork = bench.phone('carol', 61).call(invite);
     call.respond(invite, 180);
@@ -417,7 +419,7 @@ spec('the 200 of the peer', (it) => {
     assert.is(bench.engine.counts().dialogs.uac, 0);
   });
 
-  it('whose application is gone is acknowledged and ended by the engine', () => {
+  it('sends ACK and BYE if the application has disconnected', () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 180);
     bench.loseApplication(app);
@@ -427,7 +429,7 @@ spec('the 200 of the peer', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('whose application went before its ACK is acknowledged and ended when it comes again', async () => {
+  it('sends ACK and BYE on retransmission if the application disconnected before its ACK', async () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 200, { body: SDP });
     bench.loseApplication(app);
@@ -438,7 +440,7 @@ spec('the 200 of the peer', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('to a re-INVITE whose application is gone is acknowledged, the call goes on', () => {
+  it('acknowledges the 200 to a re-INVITE and keeps the call if the application has disconnected', () => {
     const { bench, app, phone, call, dialogId } = connected();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     bench.loseApplication(app);
@@ -447,7 +449,7 @@ spec('the 200 of the peer', (it) => {
     assert.is(bench.engine.counts().dialogs.uac, 1);
   });
 
-  it('without To tag is told, and the INVITE given up', () => {
+  it('delivers a 200 without a To tag and abandons the INVITE', () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 180);
     call.respond(invite, 200, { toTag: '' });
@@ -456,17 +458,17 @@ spec('the 200 of the peer', (it) => {
   });
 });
 
-spec('a dialog and what is lost', (it) => {
-  it('the answer to our BYE that never comes: 408, and the call is over all the same (RFC 3261 15.1.1)', async () => {
+spec('dialog termination', (it) => {
+  it('reports 408 and ends the call if a BYE is never answered (RFC 3261 15.1.1)', async () => {
     const { bench, app, dialogId } = answered();
     app.requestInDialog(dialogId, 'BYE');
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(app.take(), 'sent BYE, 408 BYE');
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('a challenge to our BYE does not end the call (RFC 3261 22)', () => {
+  it('keeps the dialog when a BYE is challenged (RFC 3261 22)', () => {
     const { bench, app, phone, call, dialogId } = connected();
     app.requestInDialog(dialogId, 'BYE');
     call.respond(phone.last('BYE'), 407);
@@ -476,7 +478,7 @@ spec('a dialog and what is lost', (it) => {
     assert.is(bench.engine.counts().dialogs.uac, 0);
   });
 
-  it('an application that ends the call twice hears that it is gone', () => {
+  it('reports an unknown dialog when the application hangs up twice', () => {
     const { app, phone, call, dialogId } = connected();
     app.requestInDialog(dialogId, 'BYE');
     call.respond(phone.last('BYE'), 200);
@@ -487,7 +489,7 @@ spec('a dialog and what is lost', (it) => {
     );
   });
 
-  it('nothing is left when everything is over', async () => {
+  it('leaves no timers or requests after the call ends', async () => {
     const { bench, app, phone, call, dialogId } = connected();
     app.requestInDialog(dialogId, 'BYE');
     call.respond(phone.last('BYE'), 200);

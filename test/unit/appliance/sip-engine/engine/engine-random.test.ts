@@ -1,6 +1,6 @@
 /**
- * Phones and applications that do anything at any moment, also nonsense: whatever happens, the engine throws nothing,
- * every request gets one final response, and when everybody has hung up nothing is left.
+ * Phones and applications perform random actions, including invalid ones. The engine must never throw, every request
+ * must get one final response, and no state may remain after all calls have ended.
  */
 import { seededRng, type Rng } from '../../../../../cluster/base/rng.js';
 import { assert, spec } from '../../../../support/spec.js';
@@ -18,12 +18,12 @@ interface World {
   readonly bench: EngineBench;
   readonly phones: readonly VirtualPhone[];
   readonly calls: PhoneCall[];
-  /** Branches: a CANCEL is sent once. */
+  /** The branches that were already cancelled, so that each CANCEL is sent once. */
   readonly cancelled: Set<string>;
   /** The request that was sent last, and when. */
   newest: { readonly call: PhoneCall; readonly atMs: number } | undefined;
   apps: VirtualApplication[];
-  /** Those that are gone, too. */
+  /** All applications, including disconnected ones. */
   readonly everyApp: VirtualApplication[];
 }
 
@@ -70,7 +70,7 @@ const PHONE_ACTS: readonly ((world: World) => void)[] = [
     call.cancel();
   },
   ({ bench, newest }) => {
-    // Nobody repeats a request after 64 * T1, or over a stream.
+    // A client never retransmits after 64 * T1 or over a stream transport.
     const isRepeated = newest !== undefined && newest.call.phone.user !== 'tina';
     if (isRepeated && bench.clock.monotonicMs() - newest.atMs < 20_000) newest.call.repeat();
   },
@@ -163,7 +163,7 @@ async function play(seed: string): Promise<World> {
   return world;
 }
 
-/** Somebody hangs up wherever a call was, and nobody answers anything more. */
+/** Hangs up every dialog, disconnects all applications and lets the remaining timers expire. */
 async function end({ bench, apps, everyApp }: World): Promise<void> {
   const names = new Set(everyApp.flatMap(({ told }) => told.map(({ dialogId }) => dialogId)));
   for (const name of names) if (name !== '') apps[0]?.requestInDialog(name, 'BYE');
@@ -172,8 +172,8 @@ async function end({ bench, apps, everyApp }: World): Promise<void> {
 }
 
 /**
- * Requests of phones that have more or fewer than one final response; repeated ones count once. What an application
- * has and does not answer while its client waits ends without one (RFC 4320 4.2), but not an INVITE.
+ * Returns the phones' requests that did not get exactly one final response; retransmissions count once. A non-INVITE
+ * request that an application received but never answered may end without one (RFC 4320 4.2).
  */
 function findUnanswered({ bench, everyApp }: World): string[] {
   const given = new Set(everyApp.flatMap(({ told }) => told.map(({ sip }) => sip && bench.keyOf(sip))));
@@ -191,25 +191,21 @@ function findUnanswered({ bench, everyApp }: World): string[] {
   });
 }
 
-spec('a world without rules', (it) => {
-  it(
-    'leaves no request without its one answer, and nothing when it ends',
-    { deadlineMs: 60_000 },
-    async (t) => {
-      for (let round = 0; round < ROUNDS; round += 1) {
-        const seed = `${t.seed} ${String(round)}`;
-        const world = await play(seed);
-        await end(world);
-        const { bench } = world;
-        assert.equal(findUnanswered(world), [], seed);
-        const { dialogs, transactions, clientRequests } = bench.engine.counts();
-        assert.equal(
-          [transactions.transactions, clientRequests],
-          [0, 0],
-          `${seed} ${JSON.stringify(transactions)}`,
-        );
-        assert.equal(dialogs, { uas: 0, uac: 0 }, seed);
-      }
-    },
-  );
+spec('random phone and application behaviour', (it) => {
+  it('sends exactly one final response per request and leaks no state', { deadlineMs: 60_000 }, async (t) => {
+    for (let round = 0; round < ROUNDS; round += 1) {
+      const seed = `${t.seed} ${String(round)}`;
+      const world = await play(seed);
+      await end(world);
+      const { bench } = world;
+      assert.equal(findUnanswered(world), [], seed);
+      const { dialogs, transactions, clientRequests } = bench.engine.counts();
+      assert.equal(
+        [transactions.transactions, clientRequests],
+        [0, 0],
+        `${seed} ${JSON.stringify(transactions)}`,
+      );
+      assert.equal(dialogs, { uas: 0, uac: 0 }, seed);
+    }
+  });
 });

@@ -1,4 +1,4 @@
-/** What becomes of headers of applications (facts 2.7). */
+/** Tests how the engine rewrites headers from applications (facts 2.7). */
 import {
   findContentType,
   tagOf,
@@ -12,7 +12,7 @@ import { assert, spec } from '../../../../support/spec.js';
 const HERE = '10.77.0.11:5060';
 
 spec('localhost in a header', (it) => {
-  it('is replaced wherever it is the host, with the port that stands behind it', () => {
+  it('is replaced, together with its port, where it is the host', () => {
     const cases = [
       ['<sip:100@localhost>', `<sip:100@${HERE}>`],
       ['sip:100@localhost', `sip:100@${HERE}`],
@@ -23,7 +23,7 @@ spec('localhost in a header', (it) => {
     for (const [written, expected] of cases) assert.is(withLocalhost(written, HERE), expected);
   });
 
-  it('is left where it is a part of another name, or no host at all', () => {
+  it('is kept if it is part of another name or does not follow a user part', () => {
     for (const value of [
       '<sip:100@localhost.example>',
       '<sip:100@localhosts>',
@@ -34,7 +34,7 @@ spec('localhost in a header', (it) => {
     }
   });
 
-  it('is looked for in four headers only', () => {
+  it('is replaced in four headers only', () => {
     const headers = ['From', 'To', 'Contact', 'P-Asserted-Identity', 'Refer-To'].map((name) => ({
       name,
       value: '<sip:1@localhost>',
@@ -49,8 +49,8 @@ spec('localhost in a header', (it) => {
   });
 });
 
-spec('the tag of a From or To', (it) => {
-  it('is found behind the address, in any case', () => {
+spec('From and To tags', (it) => {
+  it('finds the tag parameter after the address, case-insensitively', () => {
     assert.is(tagOf('"A" <sip:a@b;tag=no>;x=1;tag=yes'), 'yes');
     assert.is(tagOf('<sip:a@b> ; TAG = yes'), 'yes');
     assert.is(tagOf('sip:a@b;tag=yes'), 'yes');
@@ -59,21 +59,21 @@ spec('the tag of a From or To', (it) => {
     assert.is(tagOf('<sip:a@b>;tag'), undefined);
   });
 
-  it('is taken away, the rest stays, and the address gets its brackets', () => {
+  it('removes the tag, keeps other parameters and adds angle brackets', () => {
     assert.is(withoutTag('"A" <sip:a@b>;tag=1;x=2'), '"A" <sip:a@b>;x=2');
     assert.is(withoutTag('sip:a@b;tag=1'), '<sip:a@b>');
     assert.is(withoutTag('<sip:a@b;user=phone>'), '<sip:a@b;user=phone>');
   });
 
-  it('is put in the place of another', () => {
+  it('replaces an existing tag', () => {
     assert.is(withTag('<sip:a@b>;tag=1', '2'), '<sip:a@b>;tag=2');
     assert.is(withTag('sip:a@b', '2'), '<sip:a@b>;tag=2');
     assert.is(withTag('<sip:a@b>;tag=1', undefined), '<sip:a@b>');
   });
 });
 
-spec('the type of a body', (it) => {
-  it('is what the application says, else SDP when it begins like it, else unknown', () => {
+spec('content type of a body', (it) => {
+  it("uses the application's header, otherwise detects SDP, otherwise is unknown", () => {
     const given = [{ name: 'Content-Type', value: 'text/plain' }];
     assert.equal(findContentType(given, Buffer.from('v=0')), { value: 'text/plain', isGiven: true });
     assert.equal(findContentType([], Buffer.from('v=0\r\n')), { value: 'application/sdp', isGiven: false });
@@ -86,19 +86,19 @@ function wire(name: string, value: string, protocol: 'udp' | 'tls' = 'udp'): str
   return wireHeaders([{ name, value }], { hostPort: '10.77.0.11:5060', protocol })[0]?.value;
 }
 
-spec('headers of applications on the wire', (it) => {
-  it('an address gets brackets, and parameters behind it stay those of the header', () => {
+spec('application headers on the wire', (it) => {
+  it('adds angle brackets to an address and leaves its parameters on the header', () => {
     assert.is(wire('Contact', 'sip:a@b'), '<sip:a@b>');
     assert.is(wire('Contact', 'sip:a@b;expires=60'), '<sip:a@b>;expires=60');
     assert.is(wire('Refer-To', 'sip:a@b?Replaces=c'), '<sip:a@b?Replaces=c>');
   });
 
-  it('what has brackets, is a list or no address stays', () => {
+  it('leaves bracketed addresses, lists and non-addresses unchanged', () => {
     for (const value of ['"A" <sip:a@b>;q=1', 'sip:a, sip:b', '*']) assert.is(wire('Contact', value), value);
     assert.is(wire('Subject', 'sip:a@localhost'), 'sip:a@localhost');
   });
 
-  it('a Contact that is us leads back by the transport of the request', () => {
+  it("adds the request's transport to a Contact that points at the engine", () => {
     const here = '10.77.0.11:5060';
     assert.is(wire('Contact', 'sip:foo@localhost', 'tls'), `<sip:foo@${here};transport=tls>`);
     assert.is(wire('Contact', '<sip:f@localhost;transport=tcp>', 'tls'), `<sip:f@${here};transport=tcp>`);
@@ -106,7 +106,7 @@ spec('headers of applications on the wire', (it) => {
     assert.is(wire('From', '<sip:foo@localhost>', 'tls'), `<sip:foo@${here}>`);
   });
 
-  it('localhost is us, also without brackets', () => {
+  it('replaces localhost with or without angle brackets', () => {
     assert.is(wire('Contact', 'sip:foo@localhost'), '<sip:foo@10.77.0.11:5060>');
     assert.is(wire('Contact', '<sip:foo@localhost:5070>'), '<sip:foo@10.77.0.11:5060>');
     assert.is(wire('From', 'sip:a@localhost.example'), 'sip:a@localhost.example');

@@ -1,4 +1,4 @@
-/** Small SIP messages for tests of pure functions. */
+/** Builds small SIP messages for tests of pure functions. */
 import { parseOwnMessage } from '../../../../../appliance/sip-engine/engine/message-access.js';
 import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
 import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
@@ -31,7 +31,7 @@ function messageOf(startLine: string, method: string, headers: Lines, body: stri
   return parseOwnMessage(Buffer.from([startLine, ...lines, length, '', body].join('\r\n')));
 }
 
-/** A header that is undefined is left out. */
+/** Builds a request. A header set to undefined is omitted. */
 export function requestOf(method: string, headers: Lines = {}, body = ''): SipMessage {
   return messageOf(`${method} sip:100@10.77.0.11 SIP/2.0`, method, headers, body);
 }

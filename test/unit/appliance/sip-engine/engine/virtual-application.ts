@@ -1,4 +1,4 @@
-/** An application as the engine sees one, with everything it was told taken apart by drachtio's field positions. */
+/** A test application that records every control message from the engine, parsed by drachtio's field positions. */
 import type { ControlReply } from '../../../../../appliance/sip-engine/control/control-framing.js';
 import { parseControlCommand } from '../../../../../appliance/sip-engine/control/control-command.js';
 import type { EngineCommand } from '../../../../../appliance/sip-engine/control/control-command.js';
@@ -9,11 +9,11 @@ import type { SipEngine } from '../../../../../appliance/sip-engine/engine/sip-e
 import type { EngineApplication } from '../../../../../appliance/sip-engine/engine/engine-context.js';
 import { nameOf, type Headers } from './virtual-phone.js';
 
-/** One thing that the engine said. */
-export interface Told {
+/** One control message from the engine. */
+export interface ReceivedMessage {
   /**
-   * `INVITE` or `200 INVITE` for a message, `unsolicited BYE`, `sent INVITE` for an echo, `NOK <text>`,
-   * `OK <field>`, `cdr:start uas`.
+   * A short label: `INVITE` or `200 INVITE` for a SIP message, `sent INVITE` for an echo, or `unsolicited BYE`,
+   * `NOK <text>`, `OK <field>`, `cdr:start uas`.
    */
   readonly name: string;
   readonly fields: readonly string[];
@@ -23,7 +23,7 @@ export interface Told {
   readonly sipText: string;
 }
 
-/** Positions of drachtio's protocol (facts 2.4). */
+/** Index of the first field after the metadata in drachtio's protocol (facts 2.4). */
 const AFTER_META = { message: 8, echo: 10 };
 
 function messageOf(reply: ControlReply): { sip: SipMessage | undefined; sipText: string } {
@@ -34,7 +34,7 @@ function messageOf(reply: ControlReply): { sip: SipMessage | undefined; sipText:
   return { sip: parsed.message, sipText: bytes.toString('latin1') };
 }
 
-function toldOf(reply: ControlReply): Told {
+function parseReply(reply: ControlReply): ReceivedMessage {
   const fields = reply.line.split('|');
   const { sip, sipText } = messageOf(reply);
   const kind = fieldAt(fields, 1);
@@ -68,8 +68,8 @@ export interface ApplicationOptions {
 export class VirtualApplication implements EngineApplication {
   readonly id: string;
   readonly tags: readonly string[];
-  readonly told: Told[] = [];
-  /** False: its connection takes nothing more. */
+  readonly told: ReceivedMessage[] = [];
+  /** False once the connection is lost; `send` then accepts nothing. */
   isAlive = true;
   readonly #engine: () => SipEngine;
   readonly #routes: Set<string>;
@@ -95,19 +95,22 @@ export class VirtualApplication implements EngineApplication {
 
   send(reply: ControlReply): SendOutcome {
     if (!this.isAlive) return 'notServing';
-    this.told.push(toldOf(reply));
+    this.told.push(parseReply(reply));
     return 'taken';
   }
 
-  /** What it was told since the last look, as `INVITE, sent 180 INVITE`. */
+  /** Returns the names of the messages received since the last call, such as `INVITE, sent 180 INVITE`. */
   take(): string {
     const news = this.told.slice(this.#taken);
     this.#taken = this.told.length;
     return news.map(({ name }) => name).join(', ');
   }
 
-  /** The newest thing with this name. @throws when there is none */
-  last(name: string): Told {
+  /**
+   * Returns the latest message with this name.
+   * @throws If there is none.
+   */
+  last(name: string): ReceivedMessage {
     const found = this.told.findLast((one) => one.name === name);
     if (found === undefined) {
       throw new Error(`not told ${name}, only: ${this.told.map((one) => one.name).join(', ')}`);
@@ -115,14 +118,14 @@ export class VirtualApplication implements EngineApplication {
     return found;
   }
 
-  /** The SIP message of it. */
+  /** Returns the SIP message inside the latest control message with this name. */
   message(name: string): SipMessage {
     const { sip } = this.last(name);
     if (sip === undefined) throw new Error(`${name} has no message`);
     return sip;
   }
 
-  /** Answers the newest request of this method. */
+  /** Responds to the latest request with this method. */
   answer(method: string, status: number, headers: Headers = {}, body = ''): void {
     this.respond(this.last(method).transactionId, status, headers, body);
   }
@@ -131,7 +134,7 @@ export class VirtualApplication implements EngineApplication {
     this.command(`sip|${transactionId}|`, `SIP/2.0 ${String(status)} Said\r\n`, headers, body);
   }
 
-  /** A request outside of dialogs. */
+  /** Sends an out-of-dialog request. */
   request(startLine: string, headers: Headers = {}, body = '', nextHop = ''): void {
     const fields = nextHop === '' ? 'sip||' : `sip|||${nextHop}`;
     this.command(fields, `${startLine} SIP/2.0\r\n`, headers, body);
@@ -145,7 +148,10 @@ export class VirtualApplication implements EngineApplication {
     this.command(`sip|${transactionId}|`, 'CANCEL sip:placeholder SIP/2.0\r\n', headers, '');
   }
 
-  /** @returns the id under which the answer comes */
+  /**
+   * Sends a control command to the engine.
+   * @returns The command ID, which the reply will carry.
+   */
   command(fields: string, startLine = '', headers: Headers = {}, body = ''): string {
     this.#commands += 1;
     const id = `c${String(this.#commands)}`;

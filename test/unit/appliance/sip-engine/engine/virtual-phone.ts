@@ -1,42 +1,42 @@
 /**
- * A phone as the engine's tests need it: it says exactly what it is told to, at the moment it is told to, and keeps
- * what reaches its address. Nothing is answered by itself, so that every crossing of messages can be written down.
+ * A scripted phone for engine tests. It sends exactly what the test specifies and records what arrives at its address.
+ * It never responds automatically, so a test can express any race between messages.
  */
 import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
 import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
 
 export type Headers = Readonly<Record<string, string | readonly string[]>>;
 
-export interface RequestSaid {
+export interface PhoneRequestOptions {
   readonly headers?: Headers;
   readonly body?: string;
-  /** Default: one more than the last request of this call. */
+  /** Defaults to the call's last CSeq plus one. */
   readonly cseq?: number;
-  /** Default: a new one. */
+  /** Defaults to a new branch. */
   readonly branch?: string;
   readonly uri?: string;
-  /** Default: as the flow says, with rport. */
+  /** Defaults to the phone's address and transport, with rport. */
   readonly via?: string;
-  /** Default: one behind the flow's address; empty for none. */
+  /** Defaults to the phone's address. An empty string omits the header. */
   readonly contact?: string;
 }
 
-export interface ResponseSaid {
+export interface PhoneResponseOptions {
   readonly headers?: Headers;
   readonly body?: string;
-  /** Default: the tag of this call. Empty: none. */
+  /** Defaults to the call's local tag. An empty string omits the tag. */
   readonly toTag?: string;
   readonly contact?: string;
 }
 
-/** What a phone needs of the bench it stands on. */
+/** The interface through which a phone sends to the engine. */
 export interface PhoneNetwork {
   deliver(bytes: Buffer, flow: SipFlow): void;
 }
 
 export const SDP = 'v=0\r\no=- 1 1 IN IP4 10.77.1.50\r\ns=-\r\nt=0 0\r\nm=audio 4000 RTP/AVP 8\r\n';
 
-/** `INVITE`, `200 INVITE`. */
+/** Returns a short label for a message, such as `INVITE` or `200 INVITE`. */
 export function nameOf(message: SipMessage): string {
   return message.isRequest ? message.method : `${String(message.status)} ${message.cseq.method}`;
 }
@@ -54,12 +54,12 @@ function textOf(lines: readonly string[], body: string, contentType?: string): s
 }
 
 export class VirtualPhone {
-  /** Where it is, seen from the engine. */
+  /** The phone's flow, as the engine sees it. */
   flow: SipFlow;
   readonly user: string;
-  /** Everything that came, oldest first. */
+  /** All received messages, oldest first. */
   readonly received: SipMessage[] = [];
-  /** Another one when the service address has moved. */
+  /** Replaced when the service address moves to another engine. */
   network: PhoneNetwork;
   #numbers = 0;
   #taken = 0;
@@ -70,7 +70,7 @@ export class VirtualPhone {
     this.flow = flow;
   }
 
-  /** Of its calls and branches. */
+  /** Returns the next number for unique Call-IDs, tags and branches. */
   nextNumber(): number {
     this.#numbers += 1;
     return this.#numbers;
@@ -85,14 +85,17 @@ export class VirtualPhone {
     return `<sip:${this.user}@${this.hostPort}${protocol === 'udp' ? '' : `;transport=${protocol}`}>`;
   }
 
-  /** What came since the last look, as `100 INVITE, 180 INVITE`. */
+  /** Returns the names of the messages received since the last call, such as `100 INVITE, 180 INVITE`. */
   take(): string {
     const news = this.received.slice(this.#taken);
     this.#taken = this.received.length;
     return news.map(nameOf).join(', ');
   }
 
-  /** The newest message with this name. @throws when there is none */
+  /**
+   * Returns the latest message with this name.
+   * @throws If there is none.
+   */
   last(name: string): SipMessage {
     const found = this.received.findLast((message) => nameOf(message) === name);
     if (found === undefined) {
@@ -105,7 +108,7 @@ export class VirtualPhone {
     return this.received.filter((message) => nameOf(message) === name);
   }
 
-  /** A call that this phone makes, or answers when `incoming` is the request that began it. */
+  /** Creates an outgoing call, or the answering side of the request `incoming`. */
   call(incoming?: SipMessage): PhoneCall {
     return new PhoneCall(this, incoming);
   }
@@ -119,20 +122,20 @@ export class VirtualPhone {
   }
 }
 
-/** One side of a dialog, or of a request outside of any. */
+/** The phone's side of a dialog or of an out-of-dialog request. */
 export class PhoneCall {
   readonly phone: VirtualPhone;
   readonly callId: string;
   localTag: string;
   remoteTag = '';
-  /** Values of From and To without tags, seen from here. */
+  /** The local and remote From/To values, without tags. */
   readonly local: string;
   readonly remote: string;
   seq: number;
-  /** Request-URI of what is sent. */
+  /** The Request-URI for outgoing requests. */
   target: string;
   routes: readonly string[] = [];
-  /** As sent last. */
+  /** The text of the last request sent. */
   sentText = '';
   respondedText = '';
   branch = '';
@@ -149,48 +152,51 @@ export class PhoneCall {
     this.target = incoming?.contacts[0] === undefined ? 'sip:100@10.77.0.11' : contactOf(incoming);
   }
 
-  /** Sends a request; its CSeq is `seq` afterwards. */
-  request(method: string, said: RequestSaid = {}): void {
-    this.seq = said.cseq ?? this.seq + 1;
-    this.#send(method, this.seq, said);
+  /** Sends a request and stores its CSeq number in `seq`. */
+  request(method: string, options: PhoneRequestOptions = {}): void {
+    this.seq = options.cseq ?? this.seq + 1;
+    this.#send(method, this.seq, options);
   }
 
-  /** The first INVITE, with an offer unless it says something else. */
-  invite(said: RequestSaid = {}): void {
-    this.request('INVITE', { body: SDP, ...said });
+  /** Sends the initial INVITE, with an SDP offer unless another body is given. */
+  invite(options: PhoneRequestOptions = {}): void {
+    this.request('INVITE', { body: SDP, ...options });
   }
 
-  /** The last request once more, as after a loss. */
+  /** Retransmits the last request. */
   repeat(): void {
     this.phone.send(this.sentText);
   }
 
-  /** The last response once more. */
+  /** Retransmits the last response. */
   repeatResponse(): void {
     this.phone.send(this.respondedText);
   }
 
-  /** For the INVITE that was sent last: the same branch (RFC 3261 9.1). */
-  cancel(said: RequestSaid = {}): void {
+  /** Cancels the last INVITE, reusing its branch (RFC 3261 9.1). */
+  cancel(options: PhoneRequestOptions = {}): void {
     const { seq, sentText, branch } = this;
-    this.#send('CANCEL', seq, { branch, contact: '', ...said });
+    this.#send('CANCEL', seq, { branch, contact: '', ...options });
     this.sentText = sentText;
     this.branch = branch;
   }
 
-  /** @param response the 2xx that is acknowledged; its Contact and routes count from now on */
-  ack(response: SipMessage, said: RequestSaid = {}): void {
+  /**
+   * Sends the ACK for a 2xx.
+   * @param response The 2xx. Its Contact and route set apply to later requests.
+   */
+  ack(response: SipMessage, options: PhoneRequestOptions = {}): void {
     this.learn(response);
-    this.#send('ACK', response.cseq.number, { contact: '', ...said });
+    this.#send('ACK', response.cseq.number, { contact: '', ...options });
   }
 
-  /** For a refusal: hop by hop, in the transaction of the INVITE (RFC 3261 17.1.1.3). */
-  ackRefusal(response: SipMessage, said: RequestSaid = {}): void {
+  /** Sends the hop-by-hop ACK for a non-2xx response, within the INVITE transaction (RFC 3261 17.1.1.3). */
+  ackRefusal(response: SipMessage, options: PhoneRequestOptions = {}): void {
     this.remoteTag = response.to.tag ?? '';
-    this.#send('ACK', response.cseq.number, { branch: response.via.branch ?? '', contact: '', ...said });
+    this.#send('ACK', response.cseq.number, { branch: response.via.branch ?? '', contact: '', ...options });
   }
 
-  /** The dialog that this response makes (RFC 3261 12.1.2). */
+  /** Takes the remote tag, target and route set from a dialog-creating response (RFC 3261 12.1.2). */
   learn(response: SipMessage): void {
     this.remoteTag = response.to.tag ?? '';
     const contact = response.contacts[0];
@@ -198,11 +204,11 @@ export class PhoneCall {
     this.routes = response.headerList('Record-Route').reverse();
   }
 
-  /** Answers a request of the engine. */
-  respond(request: SipMessage, status: number, said: ResponseSaid = {}): void {
-    const toTag = request.to.tag ?? said.toTag ?? this.localTag;
+  /** Responds to a request from the engine. */
+  respond(request: SipMessage, status: number, options: PhoneResponseOptions = {}): void {
+    const toTag = request.to.tag ?? options.toTag ?? this.localTag;
     const to = (request.header('To') ?? '').replace(/;tag=.*$/, '');
-    const contact = said.contact ?? this.phone.contact;
+    const contact = options.contact ?? this.phone.contact;
     const lines = [
       `SIP/2.0 ${String(status)} Whatever`,
       ...request.headerAll('Via').map((value) => `Via: ${value}`),
@@ -211,19 +217,23 @@ export class PhoneCall {
       `Call-ID: ${request.callId}`,
       `CSeq: ${request.header('CSeq') ?? ''}`,
       ...(contact === '' ? [] : [`Contact: ${contact}`]),
-      ...headerLines(said.headers),
+      ...headerLines(options.headers),
     ];
-    this.respondedText = textOf(lines, said.body ?? '', said.headers?.['Content-Type'] as string | undefined);
+    this.respondedText = textOf(
+      lines,
+      options.body ?? '',
+      options.headers?.['Content-Type'] as string | undefined,
+    );
     this.phone.send(this.respondedText);
   }
 
-  #send(method: string, seq: number, said: RequestSaid): void {
-    const branch = said.branch ?? `z9hG4bK-${this.phone.user}-${String(this.phone.nextNumber())}`;
-    const contact = said.contact ?? this.phone.contact;
+  #send(method: string, seq: number, options: PhoneRequestOptions): void {
+    const branch = options.branch ?? `z9hG4bK-${this.phone.user}-${String(this.phone.nextNumber())}`;
+    const contact = options.contact ?? this.phone.contact;
     const to = this.remoteTag === '' ? this.remote : `${this.remote};tag=${this.remoteTag}`;
     const lines = [
-      `${method} ${said.uri ?? this.target} SIP/2.0`,
-      `Via: ${said.via ?? this.phone.via(branch)}`,
+      `${method} ${options.uri ?? this.target} SIP/2.0`,
+      `Via: ${options.via ?? this.phone.via(branch)}`,
       ...this.routes.map((route) => `Route: ${route}`),
       'Max-Forwards: 70',
       `From: ${this.local};tag=${this.localTag}`,
@@ -231,10 +241,14 @@ export class PhoneCall {
       `Call-ID: ${this.callId}`,
       `CSeq: ${String(seq)} ${method}`,
       ...(contact === '' ? [] : [`Contact: ${contact}`]),
-      ...headerLines(said.headers),
+      ...headerLines(options.headers),
     ];
     this.branch = branch;
-    this.sentText = textOf(lines, said.body ?? '', said.headers?.['Content-Type'] as string | undefined);
+    this.sentText = textOf(
+      lines,
+      options.body ?? '',
+      options.headers?.['Content-Type'] as string | undefined,
+    );
     this.phone.send(this.sentText);
   }
 }

@@ -1,4 +1,4 @@
-/** The ways to registered phones (RFC 5626). */
+/** Tests the table of flows to registered phones (RFC 5626). */
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import {
   bindingKey,
@@ -23,8 +23,8 @@ function table(bindingsMax = 10) {
   return { clock, bindings, put, removed };
 }
 
-spec('the key of a binding', (it) => {
-  it('is user, host and port of any spelling of the URI', () => {
+spec('binding key', (it) => {
+  it('consists of user, host and port, however the URI is written', () => {
     const key = 'tina@10.77.1.80:5060';
     for (const uri of [
       'sip:tina@10.77.1.80:5060',
@@ -38,8 +38,8 @@ spec('the key of a binding', (it) => {
   });
 });
 
-spec('the table of bindings', (it) => {
-  it('finds the way of a Contact until it expires', async () => {
+spec('BindingTable', (it) => {
+  it('finds the flow of a Contact until the binding expires', async () => {
     const { clock, bindings, put, removed } = table();
     put('sip:tina@10.77.1.80');
     assert.is(bindings.findAll('sip:tina@10.77.1.80;transport=tcp')[0]?.flow, FLOW);
@@ -50,7 +50,7 @@ spec('the table of bindings', (it) => {
     assert.equal([bindings.size, removed], [0, ['sip:tina@10.77.1.80']]);
   });
 
-  it('forgets nobody because the clock was set', async () => {
+  it('does not expire bindings when the wall clock jumps', async () => {
     const { clock, bindings, put } = table();
     put('sip:tina@10.77.1.80');
     clock.jumpWall(3_600_000);
@@ -59,7 +59,7 @@ spec('the table of bindings', (it) => {
     assert.is(bindings.findAll('sip:tina@10.77.1.80').length, 0);
   });
 
-  it('takes the new way of a Contact that comes again, without removing anything', () => {
+  it('updates the flow when a Contact registers again, without reporting a removal', () => {
     const { bindings, put, removed } = table();
     put('sip:tina@10.77.1.80');
     put('sip:tina@10.77.1.80', { flow: { ...FLOW, remotePort: 9 } });
@@ -67,7 +67,7 @@ spec('the table of bindings', (it) => {
     assert.equal([bindings.size, removed], [1, []]);
   });
 
-  it('keeps a way for each service address that a phone is registered at', () => {
+  it('keeps one flow per service address at which a phone registers', () => {
     const { bindings, put, removed } = table();
     const device = { instance: 'urn:1', regId: 1 };
     put('sip:tina@10.77.1.80', { ...device, addressId: 'a', flow: { ...FLOW, connectionId: 7 } });
@@ -78,7 +78,7 @@ spec('the table of bindings', (it) => {
     assert.equal(ways(), [8]);
   });
 
-  it('replaces the old Contact of the same device and reg-id, and of no other (RFC 5626 6)', () => {
+  it('replaces only the Contact with the same instance and reg-id (RFC 5626 6)', () => {
     const { bindings, put, removed } = table();
     put('sip:tina@10.0.0.1', { instance: 'urn:1', regId: 1 });
     put('sip:tina@10.0.0.2', { instance: 'urn:1', regId: 2 });
@@ -89,14 +89,14 @@ spec('the table of bindings', (it) => {
     assert.ok(bindings.findAll('sip:tina@10.0.0.2')[0] !== undefined);
   });
 
-  it('keeps the accounts of one phone apart, which have one instance', () => {
+  it('keeps separate bindings for accounts that share one instance', () => {
     const { bindings, put, removed } = table();
     put('sip:8001@10.0.0.1:5060', { instance: 'urn:1', regId: 1 });
     put('sip:8002@10.0.0.1:5062', { instance: 'urn:1', regId: 1 });
     assert.equal([bindings.size, removed], [2, []]);
   });
 
-  it('finds the newest of a user and host, whatever port', () => {
+  it('finds the newest binding of a user and host, ignoring the port', () => {
     const { bindings, put } = table();
     const found = (): unknown => bindings.findAllOfHost('sip:a@10.0.0.1:1').map(({ contact }) => contact);
     put('sip:a@10.0.0.1:2');
@@ -108,7 +108,7 @@ spec('the table of bindings', (it) => {
     assert.equal(found(), []);
   });
 
-  it('forgets all that came over a connection that is gone', () => {
+  it('removes all bindings of a closed connection', () => {
     const { bindings, put, removed } = table();
     put('sip:a@1', { flow: { ...FLOW, connectionId: 7 } });
     put('sip:b@1', { flow: { ...FLOW, connectionId: 7 } });
@@ -118,7 +118,7 @@ spec('the table of bindings', (it) => {
     assert.equal(bindings.forgetConnection(7), []);
   });
 
-  it('is bounded: expired ones make room, others do not', async () => {
+  it('evicts only expired bindings when full', async () => {
     const { clock, bindings, put } = table(2);
     put('sip:a@1');
     put('sip:b@1');
@@ -130,7 +130,7 @@ spec('the table of bindings', (it) => {
     assert.is(bindings.size, 1);
   });
 
-  it('lets a phone renew its binding when the table is full', async () => {
+  it('renews an existing binding when full', async () => {
     const { clock, bindings, put } = table(2);
     put('sip:a@1');
     put('sip:b@1');
@@ -140,7 +140,7 @@ spec('the table of bindings', (it) => {
     assert.ok(bindings.findAll('sip:a@1')[0] !== undefined);
   });
 
-  it('takes one off by name, once', () => {
+  it('removes a binding by Contact and reports it once', () => {
     const { bindings, put, removed } = table();
     put('sip:a@1');
     bindings.remove('sip:A@1;x=y', 'a');

@@ -30,14 +30,14 @@ function messageOf(lines: readonly string[], body = ''): SipMessage {
   return parsed.message;
 }
 
-/** The header lines behind the start line and the five that every request has. */
+/** Returns the canonical header lines that follow the start line and the five mandatory headers. */
 function textOf(extra: readonly string[], body = ''): string[] {
   const message = messageOf([...PLAIN.slice(0, 2), ...PLAIN.slice(3, 7), ...extra], body);
   return canonicalText(message).toString('utf8').split('\r\n').slice(6, -2);
 }
 
 spec('canonical-text', (it) => {
-  it('an ordinary message comes out as it came in', () => {
+  it('leaves an ordinary message unchanged', () => {
     const text = `${PLAIN.join('\r\n')}\r\n\r\nv=0\r\n`;
     const canonical = canonicalText(messageOf(PLAIN, 'v=0\r\n'));
     assert.is(canonical.toString('utf8'), text);
@@ -46,7 +46,7 @@ spec('canonical-text', (it) => {
     assert.is(read.body, 'v=0\r\n');
   });
 
-  it('compact names are written long and folded lines in one, white space collapsed outside of quotes', () => {
+  it('expands compact names, unfolds lines and collapses white space outside quotes', () => {
     const lines = textOf(['k:  a,\t b', 's: "x  y"', ' \t z', 'o:  refer', 'x: 90;refresher=uac', 'y: z']);
     assert.equal(lines, [
       'Supported: a, b',
@@ -58,13 +58,13 @@ spec('canonical-text', (it) => {
     ]);
   });
 
-  it('a run of white space in quotes is kept up to 32, an escaped quote closes nothing', () => {
+  it('keeps up to 32 consecutive spaces inside quotes and honours escaped quotes', () => {
     const name = (blanks: number): string => `"a \\" b${' '.repeat(blanks)}c"`;
     assert.is(textOf([`m:  ${name(32)}   <sip:a@b>`])[0], `Contact: ${name(32)} <sip:a@b>`);
     assert.is(textOf([`m: ${name(3000)} <sip:a@b>`])[0], `Contact: ${name(32)} <sip:a@b>`);
   });
 
-  it('the spaces of Unicode are spaces, but so many in a row are cut', () => {
+  it('applies the same limit to runs of Unicode spaces', () => {
     const name = (count: number, space: string): string => `"a${space.repeat(count)}b" <sip:a@b>`;
     const wire = (text: string): string => Buffer.from(text).toString('latin1');
     assert.is(textOf([`m: ${wire(name(32, '\u3000'))}`])[0], `Contact: ${name(32, '\u3000')}`);
@@ -72,7 +72,7 @@ spec('canonical-text', (it) => {
     assert.is(textOf([`m: ${name(3000, '\xa0')}`])[0], `Contact: ${name(32, '\xa0')}`);
   });
 
-  it('a URI without brackets gets them, its parameters stay those of the header', () => {
+  it('adds angle brackets to a bare URI and leaves its parameters on the header', () => {
     assert.equal(textOf(['m: sip:a@b ; q = 0.3 , "x" <sip:c@d;lr>,tel:+1;x', 'r: sip:a@b']).slice(0, 2), [
       'Contact: <sip:a@b>; q = 0.3, "x" <sip:c@d;lr>,<tel:+1>;x',
       'Refer-To: <sip:a@b>',
@@ -80,20 +80,20 @@ spec('canonical-text', (it) => {
     assert.is(textOf(['Contact: *'])[0], 'Contact: *');
   });
 
-  it('of two tags only the first goes on, so that engine and application mean the same dialog', () => {
+  it('keeps only the first of two tags, so that engine and application identify the same dialog', () => {
     const message = messageOf([...PLAIN.slice(0, 4), 'To: <sip:b@h>;tag=1;x=y;tag=2', ...PLAIN.slice(5, 7)]);
     assert.is(message.to.tag, '1');
     assert.match(canonicalText(message).toString('utf8'), /\r\nTo: <sip:b@h>;tag=1;x=y\r\n/);
   });
 
-  it('a parameter that drachtio-srf cannot read gets quotes, so that it reads the ones behind it', () => {
+  it('quotes a parameter that drachtio-srf cannot parse, so that it reads the following ones', () => {
     const from = 'From: <sip:a@b> ;x=[::1] ;y="z" ;w; tag=f1';
     const message = messageOf([...PLAIN.slice(0, 3), from, ...PLAIN.slice(4, 7)]);
     const read = readAllAsApplication(canonicalText(message));
     assert.is(read.get('from'), '<sip:a@b>;x="[::1]";y="z";w;tag=f1');
   });
 
-  it('a name that needs quotes and has none gets them', () => {
+  it('quotes a display name that needs quoting', () => {
     const names = ['张三', 'Müller', 'ICU/3', 'Ward (3)', '100@ward', 'Room: 3', 'HIS\\\\8001'];
     for (const name of names) {
       const wire = Buffer.from(name.replace('\\\\', '\\')).toString('latin1');
@@ -104,7 +104,7 @@ spec('canonical-text', (it) => {
     }
   });
 
-  it('a semicolon with nothing behind it is left out', () => {
+  it('drops empty parameters', () => {
     const via = 'Via: SIP/2.0/UDP h1:5060;;branch=z9hG4bK1;';
     const from = 'From: <sip:a@b>;tag=f1;';
     const contact = 'Contact: <sip:a@b>;;q=0.1;';
@@ -114,7 +114,7 @@ spec('canonical-text', (it) => {
     assert.match(text, /\r\nContact: <sip:a@b>;q=0.1\r\n/);
   });
 
-  it('every Via has a line and a parameter, and only the first is the stamped one', () => {
+  it('writes each Via on its own line with at least one parameter, and stamps only the first', () => {
     const message = messageOf([
       'OPTIONS sip:a@b SIP/2.0',
       'v: SIP / 2.0 / UDP  h1 , SIP/2.0/TCP h2;branch=b',
@@ -139,7 +139,7 @@ spec('canonical-text', (it) => {
     );
   });
 
-  it('a header that cannot be read is left out', () => {
+  it('drops a header that cannot be parsed', () => {
     const unreadable = [
       'P-Asserted-Identity: "x',
       'Remote-Party-ID: <sip:a',
@@ -155,7 +155,7 @@ spec('canonical-text', (it) => {
     for (const line of unreadable) assert.equal(textOf([line]), ['Content-Length: 0'], line);
   });
 
-  it('text that is no UTF-8 is taken as ISO 8859-1', () => {
+  it('decodes invalid UTF-8 as ISO 8859-1', () => {
     const utf8 = Buffer.from('Müller').toString('latin1');
     assert.equal(textOf([`Subject: ${utf8}`, 'X-Name: M\xfcller', 'm: "M\xfcller" <sip:m@h>']).slice(0, 3), [
       'Subject: Müller',
@@ -164,14 +164,14 @@ spec('canonical-text', (it) => {
     ]);
   });
 
-  it('control characters and separators of lines become U+FFFD', () => {
+  it('replaces control characters and line separators with U+FFFD', () => {
     const separator = Buffer.from('\u2028').toString('latin1');
     assert.is(textOf([`Subject: a\0b\vc\x7fd${separator}e`])[0], 'Subject: a\ufffdb\ufffdc\ufffdd\ufffde');
     const ringing = messageOf([`SIP/2.0 180 R${separator}g`, ...PLAIN.slice(1, 7)]);
     assert.is(readAllAsApplication(canonicalText(ringing)).reason, 'R\ufffdg');
   });
 
-  it('what drachtio-srf decodes comes out of it as it was', () => {
+  it("protects percent signs from drachtio-srf's decoding", () => {
     const esc02 = messageOf([
       'RE%47IST%45R sip:a@b SIP/2.0',
       ...PLAIN.slice(1, 6),
@@ -187,14 +187,14 @@ spec('canonical-text', (it) => {
     assert.is(read.headers['X-%56ia'], '1');
   });
 
-  it('a header that is named after a property of objects is left out', () => {
+  it('drops headers named __proto__ or constructor', () => {
     assert.equal(textOf(['__proto__: x', 'Constructor: y', 'toString: z']), [
       'toString: z',
       'Content-Length: 0',
     ]);
   });
 
-  it('Content-Length is there once, where it was, else at the end; the body is untouched', () => {
+  it('writes Content-Length once, in its original position, and leaves the body untouched', () => {
     const message = messageOf([...PLAIN.slice(0, 7), 'l: 3', 'X-A: b'], '\xff\0\xfe and more');
     const canonical = canonicalText(message);
     assert.ok(canonical.includes('INVITE\r\nContent-Length: 3\r\nX-A: b\r\n\r\n'));

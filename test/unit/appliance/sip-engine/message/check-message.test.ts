@@ -18,7 +18,7 @@ interface Sketch {
   readonly method?: string;
   readonly uri?: string;
   readonly extra?: readonly string[];
-  /** A header of COMMON, or CSeq, that is left out. */
+  /** The name of a `COMMON` header, or CSeq, to omit. */
   readonly without?: string;
   readonly body?: string;
 }
@@ -54,7 +54,7 @@ function said(verdict: CheckVerdict): string {
 const CONTACT = 'Contact: <sip:103@10.77.0.100>';
 
 spec('check-message', (it) => {
-  it('each header that makes a transaction must be there', () => {
+  it('requires the headers that identify a transaction', () => {
     assert.is(request({}), 'good');
     for (const without of ['From', 'To', 'Call-ID', 'CSeq']) {
       assert.is(request({ without }), `400 Missing ${without}`);
@@ -62,13 +62,13 @@ spec('check-message', (it) => {
     assert.is(request({ without: 'Via' }), 'drop Missing Via');
   });
 
-  it('a header that decides something must not be there twice, in whichever spelling', () => {
+  it('rejects a duplicate single-value header in any spelling', () => {
     assert.is(request({ extra: ['t: <sip:x@y>'] }), '400 Multiple To');
     assert.is(request({ extra: ['Max-Forwards: 1', 'max-forwards: 1'] }), '400 Multiple Max-Forwards');
     assert.is(request({ extra: ['Supported: a', 'k: b', 'Route: <sip:a>', 'Route: <sip:b>'] }), 'good');
   });
 
-  it('values that somebody acts on must be readable', () => {
+  it('rejects malformed values in headers that affect processing', () => {
     const bad = [
       'Max-Forwards: 256',
       'Contact: "x',
@@ -95,12 +95,12 @@ spec('check-message', (it) => {
     }
   });
 
-  it('abilities that cannot be read are skipped, as some phones write them', () => {
+  it('skips the malformed Supported tags that some phones send', () => {
     assert.is(request({ extra: ['Supported: (null),X-cisco-xsi-7.0.1'] }), 'good');
     assert.equal(readOptionTags(['(null),X-cisco-xsi-7.0.1', 'timer, "']), ['x-cisco-xsi-7.0.1', 'timer']);
   });
 
-  it('what SIPp scenarios and applications write, and drachtio-server takes, is taken', () => {
+  it('accepts the irregularities of SIPp scenarios and applications that drachtio-server accepts', () => {
     const extra = ['RAck: 7 1 INVITE INVITE', 'Refer-To: <sip:a@b?Replaces%3Dc>'];
     assert.is(request({ extra, without: 'To' }), '400 Missing To');
     assert.is(request({ extra: [...extra, 'To: <sip:x@y>;tag=1;tag=2'], without: 'To' }), 'good');
@@ -108,14 +108,14 @@ spec('check-message', (it) => {
     assert.is(request({ extra: ['Contact: <sip:a@b>;q=1;q=0'] }), '400 Bad Contact');
   });
 
-  it('what phones leave without quotes and escapes is taken, as far as it has one meaning', () => {
+  it('accepts missing quotes and escapes if the value is unambiguous', () => {
     const good = ['Contact: ICU/3 <sip:a@b>;', 'Refer-To: <sip:a@b?Replaces=id@host%3Bto-tag%3D1>'];
     for (const line of good) assert.is(request({ extra: [line] }), 'good');
     const bad = ['Contact: Bell, A <sip:a@b>', 'Contact: A "B" <sip:a@b>', 'Contact: sip:a@b;x=<sip:c@d>'];
     for (const line of bad) assert.is(request({ extra: [line] }), '400 Bad Contact');
   });
 
-  it('a caller without a number is heard as gateways write him, and so is their Call-ID', () => {
+  it('accepts the empty user part and the Call-ID characters that gateways send', () => {
     const contact = 'Contact: <sip:@10.77.0.100:5060>';
     const invite = { method: 'INVITE', extra: [contact, 'From: <sip:@10.77.0.100>;tag=1'], without: 'From' };
     assert.is(request(invite), 'good');
@@ -124,7 +124,7 @@ spec('check-message', (it) => {
     assert.is(request({ extra: ['Contact: <sip::secret@b>'] }), '400 Bad Contact');
   });
 
-  it('advice that cannot be read is no fault', () => {
+  it('ignores malformed advisory headers', () => {
     const extra = [
       'Date: yesterday',
       'Warning: ?',
@@ -137,7 +137,7 @@ spec('check-message', (it) => {
     assert.is(response(...extra), 'good');
   });
 
-  it('a request for a dialog has one SIP URI as its Contact', () => {
+  it('requires exactly one SIP URI as Contact in a dialog-creating request', () => {
     assert.is(request({ method: 'INVITE' }), '400 Missing Contact');
     assert.is(request({ method: 'SUBSCRIBE' }), '400 Missing Contact');
     assert.is(request({ method: 'INVITE', extra: [CONTACT] }), 'good');
@@ -147,7 +147,7 @@ spec('check-message', (it) => {
     assert.is(response(), 'good');
   });
 
-  it('the Contact that removes all bindings stands alone, in a REGISTER, with Expires 0', () => {
+  it('accepts Contact * only on its own, in a REGISTER with Expires 0', () => {
     const register = (...extra: readonly string[]): string => request({ method: 'REGISTER', extra });
     assert.is(register('Contact: *', 'Expires: 0'), 'good');
     assert.is(register('Contact: *', 'Expires: 60'), '400 Bad Contact');
@@ -156,7 +156,7 @@ spec('check-message', (it) => {
     assert.is(response('Contact: *'), 'drop Bad Contact');
   });
 
-  it('the Request-URI has a scheme that can be routed and no headers', () => {
+  it('requires a routable Request-URI scheme and no URI headers', () => {
     for (const uri of ['sips:a@b', 'tel:+4930', 'urn:service:sos']) assert.is(request({ uri }), 'good');
     assert.is(request({ uri: 'http://a' }), '416 Unsupported URI Scheme');
     assert.is(request({ uri: 'sip:a@b?Route=c' }), '400 Headers in Request-URI');
@@ -164,14 +164,14 @@ spec('check-message', (it) => {
     assert.is(request({ uri: '200' }), '400 Bad Request-URI');
   });
 
-  it('the method decides what else must be there', () => {
+  it('applies method-specific checks', () => {
     assert.is(request({ without: 'CSeq', extra: ['CSeq: 7 INVITE'] }), '400 CSeq Method Mismatch');
     assert.is(request({ method: 'PRACK' }), '400 Missing RAck');
     assert.is(request({ method: 'REFER' }), '400 Missing Refer-To');
     assert.is(request({ method: 'REFER', extra: ['r: sip:a@b'] }), 'good');
   });
 
-  it('what is too long is refused before it is read', () => {
+  it('rejects oversized URIs and headers before parsing them', () => {
     assert.is(request({ uri: `sip:${'a'.repeat(2100)}@b` }), '414 Request-URI Too Long');
     assert.is(request({ extra: [`Route: <sip:${'a'.repeat(2100)}@b>`] }), '400 Bad Route');
     assert.is(request({ extra: [`Subject: ${'a'.repeat(4086)}`] }), 'good');
@@ -181,7 +181,7 @@ spec('check-message', (it) => {
     assert.is(response(...lines), 'drop Header Section Too Large');
   });
 
-  it('another version is told so, whatever else is wrong with its message', () => {
+  it('answers another SIP version with 505 regardless of other errors', () => {
     assert.is(said(verdictOn('OPTIONS sip:a@b SIP/3.0', COMMON)), '505 Version Not Supported');
     assert.is(said(verdictOn('SIP/3.0 200 OK', COMMON)), 'drop Version Not Supported');
     const cut = [...COMMON, 'CSeq: 7 OPTIONS', 'Content-Length: 9'];
@@ -189,13 +189,13 @@ spec('check-message', (it) => {
     assert.match(said(verdictOn('OPTIONS sip:a@b SIP/2.0', cut)), '400 Bad Request: the body is shorter');
   });
 
-  it('nobody answers an ACK', () => {
+  it('drops an invalid ACK instead of answering it', () => {
     assert.is(request({ method: 'ACK' }), 'good');
     assert.is(request({ method: 'ACK', without: 'To' }), 'drop Missing To');
     assert.match(request({ method: 'ACK', extra: ['Content-Length: 9'] }), 'drop ');
   });
 
-  it('a body in parts has readable types of its parts', () => {
+  it('requires well-formed Content-Type headers in a multipart body', () => {
     const extra = ['Content-Type: multipart/mixed;boundary=b'];
     const verdict = (type: string): string => request({ extra, body: `--b\r\n${type}\r\n\r\nx\r\n--b--` });
     for (const type of [

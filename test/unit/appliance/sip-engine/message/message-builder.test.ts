@@ -29,13 +29,13 @@ const INVITE = [
 ];
 
 spec('message-builder', (it) => {
-  it('what nobody touches goes on byte by byte, folded lines included', () => {
+  it('preserves untouched content byte for byte, including folded lines', () => {
     const text = `${INVITE.join('\r\n')}\r\n\r\nv=0\xff`;
     const built = MessageBuilder.from(messageOf(INVITE, 'v=0\xff')).build();
     assert.is(built.toString('latin1'), text);
   });
 
-  it('the top Via is stamped and one more is put before it, the others stay', () => {
+  it('replaces the top Via and prepends another, keeping the rest', () => {
     const built = MessageBuilder.from(messageOf(INVITE, 'v=0\r'))
       .setFirst('via', 'SIP/2.0/UDP 10.77.0.9;received=10.0.0.1')
       .prepend('V', 'SIP/2.0/UDP 10.77.0.11;branch=z9hG4bKc')
@@ -49,7 +49,7 @@ spec('message-builder', (it) => {
     ]);
   });
 
-  it('the first of several values in one line is replaced or taken away alone, whatever the others hold', () => {
+  it('replaces or removes only the first of several values in one line', () => {
     const others = 'SIP/2.0/UDP 10.77.0.8;x="a,\\\0", SIP/2.0/UDP 10.77.0.7';
     const read = messageOf(INVITE.with(1, `v: SIP/2.0/UDP 10.77.0.9,\r\n ${others}`), 'v=0\r');
     const viasOf = (builder: MessageBuilder): string[] => linesOf(builder.build()).slice(1, 3);
@@ -61,7 +61,7 @@ spec('message-builder', (it) => {
     assert.is(viasOf(returned.removeFirst('Via').removeFirst('Via'))[0], below);
   });
 
-  it('a line is copied with something behind it, whatever its quoted name holds', () => {
+  it('copies a header with a suffix, whatever its display name contains', () => {
     const read = messageOf(INVITE.with(5, 't: "NUL:\\\0" <sip:200@hospital.example>'), 'v=0\r');
     const builder = MessageBuilder.response(200, 'OK').copyWithSuffix(read, 'To', ';tag=x1');
     builder.copyWithSuffix(read, 'Subject', ';never');
@@ -69,7 +69,7 @@ spec('message-builder', (it) => {
     assert.throws(() => builder.copyWithSuffix(read, 'To', ';tag=x\r\nX: y'), TypeError);
   });
 
-  it('a header is found, replaced and removed by its long or compact name in any case', () => {
+  it('gets, sets and removes a header by long or compact name, case-insensitively', () => {
     const builder = MessageBuilder.from(messageOf(INVITE, 'v=0\r'));
     assert.is(builder.get('f'), '"B\xf6b" <sip:103@hospital.example>;tag=f1');
     assert.is(builder.get('x-ward'), '3');
@@ -84,14 +84,14 @@ spec('message-builder', (it) => {
     );
   });
 
-  it('a response takes over raw lines of its request', () => {
+  it('copies raw header lines from a request into a response', () => {
     const built = MessageBuilder.response(180, 'Ringing')
       .copyHeaders(messageOf(INVITE, 'v=0\r'), 'Via', 'From', 'To', 'Call-ID', 'CSeq', 'Record-Route')
       .build();
     assert.equal(linesOf(built), ['SIP/2.0 180 Ringing', ...INVITE.slice(1, 8), 'Content-Length: 0', '', '']);
   });
 
-  it('Content-Length is there once and right, whatever was there before', () => {
+  it('writes exactly one correct Content-Length', () => {
     const builder = MessageBuilder.from(messageOf(INVITE, 'v=0\r')).add('Content-Length', '77');
     const lines = linesOf(builder.body(Buffer.from('12345')).build());
     assert.equal(
@@ -102,12 +102,12 @@ spec('message-builder', (it) => {
     assert.is(linesOf(MessageBuilder.request('OPTIONS', 'sip:a@b').build())[1], 'Content-Length: 0');
   });
 
-  it('a message with LF alone goes on with CR LF, also where a line is folded', () => {
+  it('converts bare LF to CRLF, including in folded lines', () => {
     const built = MessageBuilder.from(messageOf(INVITE, 'v=0\r', '\n')).build();
     assert.is(built.toString('latin1'), `${INVITE.join('\r\n')}\r\n\r\nv=0\r`);
   });
 
-  it('a start line is made anew only when somebody asks for it', () => {
+  it('rewrites the start line on request', () => {
     const message = messageOf(INVITE, 'v=0\r');
     const first = (builder: MessageBuilder): string | undefined => linesOf(builder.build())[0];
     assert.is(
@@ -118,7 +118,7 @@ spec('message-builder', (it) => {
     assert.is(first(MessageBuilder.response(200, '')), 'SIP/2.0 200 ');
   });
 
-  it('text that would not stay in its line is refused', () => {
+  it('rejects names and values that would break out of their line', () => {
     const builder = MessageBuilder.request('INVITE', 'sip:a@b');
     const attempts: (() => unknown)[] = [
       () => builder.add('Subject', 'a\r\nVia: x'),

@@ -3,17 +3,17 @@ import { assertContract } from '../../../../support/sip-corpus/message-contract.
 import { REALISTIC } from '../../../../support/sip-corpus/realistic.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** The long run is test/faults/sip-fuzz.test.ts. */
+/** The long run with more inputs is in test/sim/sip-fuzz.test.ts. */
 const INPUTS = 20_000;
 
-spec('messages from anybody', { deadlineMs: 60_000 }, (it) => {
-  it('the realistic ones are good', () => {
+spec('SIP message fuzzing', { deadlineMs: 60_000 }, (it) => {
+  it('accepts the realistic sample messages', () => {
     for (const bytes of REALISTIC) assert.is(assertContract(bytes), 'good', bytes.toString());
   });
 
-  it('whatever is done to a message, nothing throws, and who reads it reads the same', (t) => {
+  it('never throws on a mutated message, and every reader parses it identically', (t) => {
     const counts = fuzz(INPUTS, t.rng);
-    // A mutation that nearly always ends a message would test the refusal only.
+    // Check the mix of outcomes: if nearly every mutation were fatal, only rejection would be tested.
     assert.ok(counts.good > INPUTS / 8 && counts.answer > INPUTS / 8, JSON.stringify(counts));
   });
 });

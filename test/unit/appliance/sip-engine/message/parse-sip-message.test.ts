@@ -26,7 +26,7 @@ const PLAIN = [
   'Contact: <sip:103@10.77.0.100:5062>',
 ];
 
-/** RFC 4475 section 3.1.1.1, as far as the headers go; the body is a text of the length it names. */
+/** The headers of RFC 4475 section 3.1.1.1. Tests add a filler body of the stated length. */
 const TORTUOUS = [
   'INVITE sip:vivekg@chair-dnrc.example.com;unknownparam SIP/2.0',
   'TO :',
@@ -59,7 +59,7 @@ const TORTUOUS = [
 ];
 
 spec('parse-sip-message', (it) => {
-  it('the tortuous INVITE of RFC 4475 3.1.1.1 says what it means', () => {
+  it('parses the tortuous INVITE of RFC 4475 3.1.1.1', () => {
     const message = getMessage(bytesOf(TORTUOUS, 'v'.repeat(150)));
     assert.equal([message.method, message.to.tag, message.from.tag], ['INVITE', '1918181833n', '98asjd8']);
     assert.is(message.from.uri, 'sip:jdrosen@example.com');
@@ -78,20 +78,20 @@ spec('parse-sip-message', (it) => {
     assert.is(message.body.length, 150);
   });
 
-  it('lines that end with LF alone are read, both mixed are not', () => {
+  it('accepts bare LF line endings but rejects mixed ones', () => {
     assert.is(getMessage(bytesOf(PLAIN, '', '\n')).callId, 'c1@10.77.0.100');
     const mixed = Buffer.from(bytesOf(PLAIN).toString('latin1').replace('70\r\n', '70\n'), 'latin1');
     assert.is(parseSipMessage(mixed).kind, 'malformed');
   });
 
-  it('a CR within a line is refused, also where lines end with LF alone', () => {
+  it('rejects a CR inside a line with either line ending', () => {
     for (const endOfLine of ['\r\n', '\n']) {
       const parsed = parseSipMessage(bytesOf([...PLAIN, 'Subject: a\rb'], '', endOfLine));
       assert.is(parsed.kind, 'malformed');
     }
   });
 
-  it('bytes behind Content-Length belong to nobody, a body that is too short is told to its sender', () => {
+  it('ignores bytes beyond Content-Length and reports a short body as answerable', () => {
     const long = getMessage(bytesOf([...PLAIN, 'l: 4'], 'bodyREGISTER sip:x SIP/2.0'));
     assert.is(long.body.toString('latin1'), 'body');
     const short = parseSipMessage(bytesOf([...PLAIN, 'Content-Length: 9'], 'body'));
@@ -100,7 +100,7 @@ spec('parse-sip-message', (it) => {
     assert.ok(short.kind === 'malformed' && short.partial?.callId === 'c1@10.77.0.100');
   });
 
-  it('what cannot be answered is malformed without a message: no start line, an ACK, a response', () => {
+  it('returns no partial message for a bad start line, an ACK or a response, which cannot be answered', () => {
     for (const bytes of [
       Buffer.from('hello\r\n\r\n'),
       bytesOf(['ACK sip:a@b SIP/2.0', ...PLAIN.slice(1, 6), 'CSeq: 7 ACK', 'Content-Length: 9']),
@@ -111,7 +111,7 @@ spec('parse-sip-message', (it) => {
     }
   });
 
-  it('a tag is a token: what others would read as another tag is a syntax error', () => {
+  it('rejects a tag that is not a token, which other parsers could read differently', () => {
     for (const tag of ['a:b', '[a]', '"a"']) {
       const from = `From: <sip:103@hospital.example>;tag=${tag}`;
       const message = getMessage(bytesOf([...PLAIN.slice(0, 3), from, ...PLAIN.slice(4)]));
@@ -122,18 +122,18 @@ spec('parse-sip-message', (it) => {
     }
   });
 
-  it('line ends and zero bytes keep a flow alive', () => {
+  it('recognises CRLF and NUL bytes as keep-alives', () => {
     for (const text of ['\r\n', '\r\n\r\n', '\0\0\0\0']) {
       assert.is(parseSipMessage(Buffer.from(text)).kind, 'keep-alive');
     }
   });
 
-  it('a method is not decoded: %45 is no E (RFC 4475 3.1.1.5)', () => {
+  it('does not percent-decode the method (RFC 4475 3.1.1.5)', () => {
     const message = getMessage(bytesOf(['RE%47IST%45R sip:a@b SIP/2.0', ...PLAIN.slice(1)]));
     assert.is(message.method, 'RE%47IST%45R');
   });
 
-  it('IPv6 addresses are read in Via and in URIs (RFC 5118 4.1)', () => {
+  it('parses IPv6 addresses in Via and in URIs (RFC 5118 4.1)', () => {
     const via = 'Via: SIP/2.0/UDP [2001:db8::9:1];received=[2001:db8::9:255];branch=z9hG4bKas3-111';
     const message = getMessage(bytesOf([...PLAIN.slice(0, 1), via, ...PLAIN.slice(2)]));
     assert.match(message.via.host, /2001:db8::9:1/);
@@ -142,7 +142,7 @@ spec('parse-sip-message', (it) => {
     assert.is(uri.port, 5070);
   });
 
-  it('a Via is stamped with where it came from, whatever its sender wrote there (RFC 3581 4)', () => {
+  it("stamps a Via with the actual source, overriding the sender's values (RFC 3581 4)", () => {
     const stamp = (value: string): string | undefined =>
       findStampedVia(parseTopVia(value), '10.77.0.150', 5099);
     assert.is(stamp('SIP/2.0/UDP 10.77.0.150;branch=z9hG4bKx'), undefined);
@@ -152,7 +152,7 @@ spec('parse-sip-message', (it) => {
     );
   });
 
-  it('a compact and a long name are one header', () => {
+  it('treats compact and long header names alike', () => {
     const names = ['v', 'f', 't', 'i', 'm'];
     const longs = ['Via', 'From', 'To', 'Call-ID', 'Contact'];
     const compact = PLAIN.map((line) => {
@@ -163,7 +163,7 @@ spec('parse-sip-message', (it) => {
     for (const name of longs) assert.is(short.header(name), long.header(name), name);
   });
 
-  it('whatever is done to a message, nothing but a syntax error comes out', (t) => {
+  it('throws only SipSyntaxError on a mutated message', (t) => {
     const original = bytesOf(TORTUOUS, 'v'.repeat(150));
     let refused = 0;
     for (let round = 0; round < 3000; round += 1) {
@@ -192,7 +192,7 @@ spec('parse-sip-message', (it) => {
     assert.ok(refused > 100 && refused < 2900, String(refused));
   });
 
-  it('white space by the thousand costs no more than its length', () => {
+  it('parses long runs of white space in linear time', () => {
     const spaces = ' '.repeat(16_000);
     const startMs = process.cpuUsage().user / 1000;
     for (const name of ['Via', 'From', 'To', 'Contact', 'CSeq', 'Route', 'Authorization', 'Subject']) {
@@ -214,13 +214,13 @@ spec('parse-sip-message', (it) => {
         }
       }
     }
-    // Quadratic expressions took 500 ms and more for each of these, cubic ones minutes.
+    // Quadratic regular expressions took 500 ms or more for each of these inputs, and cubic ones took minutes.
     assert.ok(process.cpuUsage().user / 1000 - startMs < 1000);
   });
 });
 
 spec('sip-uri', (it) => {
-  it('URIs are compared as RFC 3261 19.1.4 shows', () => {
+  it('compares URIs according to RFC 3261 19.1.4', () => {
     const same = (a: string, b: string): boolean => isSameUri(parseSipUri(a), parseSipUri(b));
     assert.ok(same('sip:alice@AtLanTa.CoM;Transport=tcp', 'SIP:alice@AtLanTa.CoM;Transport=tcp'));
     assert.ok(same('sip:carol@chicago.com', 'sip:carol@chicago.com;newparam=5'));
@@ -229,7 +229,7 @@ spec('sip-uri', (it) => {
     assert.not.ok(same('sip:bob@biloxi.com', 'sip:bob@biloxi.com;transport=udp'));
   });
 
-  it('what is no URI is a syntax error', () => {
+  it('throws SipSyntaxError on an invalid URI', () => {
     for (const text of ['', 'sip:', 'sip:a@', 'sip:a@b:99999', 'sip:a@[::1', 'sip:a b@c']) {
       assert.throws(
         () => parseSipUri(text),

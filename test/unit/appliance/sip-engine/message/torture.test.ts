@@ -1,6 +1,6 @@
 /**
- * All messages of RFC 4475 and RFC 5118 through parse, check and canonical text. What the RFCs leave open is decided
- * in the table; `why` says by what.
+ * Runs all messages of RFC 4475 and RFC 5118 through parsing, validation and canonicalisation. Where the RFCs leave the
+ * outcome open, the table records our choice and `why` gives the reason.
  */
 import { canonicalText } from '../../../../../appliance/sip-engine/message/canonical-text.js';
 import {
@@ -17,7 +17,7 @@ import { RFC4475 } from '../../../../support/sip-corpus/rfc4475.js';
 import { RFC5118 } from '../../../../support/sip-corpus/rfc5118.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** `good`, the status of an answer, or `drop`. */
+/** `good`, `drop`, or the status of the error response. */
 type Outcome = 'good' | 'drop' | 400 | 416 | 505;
 
 const OUTCOMES: readonly (readonly [name: string, section: string, outcome: Outcome, why: string])[] = [
@@ -120,7 +120,7 @@ function outcomeOf(bytes: Buffer): string {
 }
 
 spec('torture messages', (it) => {
-  it('the table names all 49 of RFC 4475 and all 12 of RFC 5118', () => {
+  it('covers all 49 messages of RFC 4475 and all 12 of RFC 5118', () => {
     assert.equal([RFC4475.length, RFC5118.length], [49, 12]);
     assert.equal(
       OUTCOMES.map(([name, section]) => `${section} ${name}`),
@@ -134,7 +134,7 @@ spec('torture messages', (it) => {
     });
   }
 
-  it('an application reads the same method, status, Call-ID and body of every good one', () => {
+  it('gives drachtio-srf the same method, status, Call-ID and body for every accepted message', () => {
     for (const [name, , outcome] of OUTCOMES) {
       if (outcome !== 'good') continue;
       const message = messageOf(name);
@@ -147,7 +147,7 @@ spec('torture messages', (it) => {
     }
   });
 
-  it('an application reads what the valid ones say', () => {
+  it('gives drachtio-srf the intended header values of the valid messages', () => {
     const read = (name: string) => readAllAsApplication(canonicalText(messageOf(name)));
     assert.is(read('wsinv').get('to'), '<sip:vivekg@chair-dnrc.example.com>; tag = 1918181833n');
     assert.is((read('wsinv').getParsedHeader('via') as unknown[]).length, 3);
@@ -161,7 +161,7 @@ spec('torture messages', (it) => {
     assert.equal(read('unksm2').get('contact'), '<name:John_Smith>');
   });
 
-  it('parameters of URI and header are told apart, IPv6 addresses are whole (3.3.12 to 14, RFC 5118)', () => {
+  it('distinguishes URI from header parameters and keeps IPv6 addresses intact (3.3.12 to 14, RFC 5118)', () => {
     const contact = (name: string) => {
       const { contacts } = messageOf(name);
       return contacts === '*' ? undefined : contacts[0];

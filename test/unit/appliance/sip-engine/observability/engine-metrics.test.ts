@@ -32,7 +32,7 @@ async function valuesOf(metrics: EngineMetrics, prefix: string): Promise<string[
 }
 
 spec('engine-metrics', (it) => {
-  it('counts messages under the names that operators of drachtio know', async () => {
+  it("counts messages under drachtio's metric names", async () => {
     const metrics = metricsOf();
     metrics.countRequestIn('INVITE');
     metrics.countRequestIn('INVITE');
@@ -47,7 +47,7 @@ spec('engine-metrics', (it) => {
     ]);
   });
 
-  it('goes on counting from one scrape to the next', async () => {
+  it('accumulates counters across scrapes', async () => {
     const metrics = metricsOf();
     const requestsIn = (): Promise<string[]> => valuesOf(metrics, 'drachtio_sip_requests_in_total');
     metrics.countRequestIn('ACK');
@@ -57,7 +57,7 @@ spec('engine-metrics', (it) => {
     assert.equal(await requestsIn(), ['drachtio_sip_requests_in_total{method="ACK"} 2']);
   });
 
-  it('asks for states when it is scraped', async () => {
+  it('reads gauges at scrape time', async () => {
     const samples = await samplesOf(metricsOf());
     for (const line of [
       'drachtio_stable_dialogs{type="uac"} 3',
@@ -76,7 +76,7 @@ spec('engine-metrics', (it) => {
     }
   });
 
-  it('forgets a state in which nothing is any more', async () => {
+  it('drops a transaction state that has become empty', async () => {
     const states: Record<string, number>[] = [
       { 'inviteServer.Proceeding': 1 },
       { 'inviteServer.Accepted': 1 },
@@ -89,7 +89,7 @@ spec('engine-metrics', (it) => {
     assert.equal(await valuesOf(metrics, 'wardline_sip_transactions'), []);
   });
 
-  it('sorts the time to the answer and the lag into buckets', async () => {
+  it('records answer time and event loop lag in histograms', async () => {
     const metrics = metricsOf();
     metrics.observeAnswer('in', 4);
     metrics.observeAnswer('out', 0.2);
@@ -109,7 +109,7 @@ spec('engine-metrics', (it) => {
     }
   });
 
-  it('counts what was turned away by reason, and how waits for the partner ended', async () => {
+  it('counts rejections by reason and replication waits by outcome', async () => {
     const metrics = metricsOf();
     metrics.countRefused('rate');
     metrics.countRefused('rate');
@@ -123,7 +123,7 @@ spec('engine-metrics', (it) => {
     ]);
   });
 
-  it('stays bounded when a reason is none', async () => {
+  it('limits the number of reason labels', async () => {
     const metrics = metricsOf();
     for (let index = 0; index < 1000; index += 1) metrics.countRefused(`reason ${String(index)}`);
     metrics.countRefused('reason 3');
@@ -133,13 +133,13 @@ spec('engine-metrics', (it) => {
     assert.ok(lines.includes('wardline_sip_refused_total{reason="reason 3"} 2'), lines.join('\n'));
   });
 
-  it('has a registry of its own', async () => {
+  it('uses a separate registry per instance', async () => {
     const [one, other] = [metricsOf(), metricsOf()];
     one.countRequestIn('INVITE');
     assert.equal(await valuesOf(other, 'drachtio_sip_requests_in_total'), []);
   });
 
-  it('names the format of its text', () => {
+  it('reports the Prometheus text content type', () => {
     assert.match(metricsOf().contentType, /^text\/plain; version=0\.0\.4/);
   });
 });

@@ -47,7 +47,7 @@ const LADDER: readonly string[] = [
 ];
 
 spec('ladder-trace', (it) => {
-  it('keeps nothing while nobody has asked', () => {
+  it('records nothing while no trace is running', () => {
     const { clock, trace } = bench();
     trace.note('in', PHONE, INVITE, 'c1');
     assert.not.ok(trace.isOn);
@@ -55,7 +55,7 @@ spec('ladder-trace', (it) => {
     assert.equal(firstLines(trace, trace.start()), []);
   });
 
-  it('keeps of a message its start line, its CSeq and whether there is a tag in To', () => {
+  it('records only the start line, the CSeq and the presence of a To tag', () => {
     const { trace } = bench();
     const id = trace.start();
     assert.ok(trace.isOn);
@@ -85,7 +85,7 @@ spec('ladder-trace', (it) => {
     assert.not.match(JSON.stringify(trace.read(id)), /secret/i);
   });
 
-  it('follows one call, or what has a text in its headers, or all', () => {
+  it('filters by Call-ID, by header text or not at all', () => {
     const { trace } = bench();
     const one = trace.start({ callId: 'c1' });
     const number = trace.start({ containing: 'sip:103@' });
@@ -101,7 +101,7 @@ spec('ladder-trace', (it) => {
     assert.equal(firstLines(trace, all), [invite, 'OPTIONS sip:h SIP/2.0', 'garbage']);
   });
 
-  it('keeps the newest and says how many are gone', () => {
+  it('keeps the newest messages and counts the dropped ones', () => {
     const { trace } = bench();
     const id = trace.start({ maxMessages: 3 });
     for (let number = 1; number <= 5; number += 1)
@@ -114,7 +114,7 @@ spec('ladder-trace', (it) => {
     assert.match(trace.read(id)?.text ?? '', /^\(2 older messages are not kept\)\n/);
   });
 
-  it('ends by itself and forgets', async () => {
+  it('discards a trace when its TTL expires', async () => {
     const { clock, trace } = bench();
     const id = trace.start({ ttlMs: 1000 });
     const longer = trace.start();
@@ -128,7 +128,7 @@ spec('ladder-trace', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('is refused without bounds, and when too many run', () => {
+  it('rejects out-of-range limits and a ninth concurrent trace', () => {
     const { clock, trace } = bench();
     for (const order of [
       { maxMessages: 0 },
@@ -142,7 +142,7 @@ spec('ladder-trace', (it) => {
     assert.throws(() => trace.start(), /8 traces run already/);
   });
 
-  it('cuts what is long and shows nothing that a terminal would obey', () => {
+  it('truncates long lines and removes terminal control characters', () => {
     const { trace } = bench();
     const id = trace.start();
     trace.note('in', PHONE, Buffer.from(`\x1b[2J${'a'.repeat(5000)}`), undefined);
@@ -151,7 +151,7 @@ spec('ladder-trace', (it) => {
     assert.ok(line?.startsWith('.[2Jaaa'));
   });
 
-  it('never throws, whatever came', (t) => {
+  it('never throws on corrupt input', (t) => {
     const { trace } = bench();
     const id = trace.start();
     for (let round = 0; round < 2000; round += 1) {
@@ -180,7 +180,7 @@ spec('ladder-trace', (it) => {
     assert.equal(trace.read(id)?.text.split('\n'), LADDER);
   });
 
-  it('draws more ends than fit in one column of others', () => {
+  it('groups excess endpoints in an "others" column', () => {
     const { trace } = bench();
     const id = trace.start();
     for (let host = 1; host <= 9; host += 1)
@@ -191,14 +191,14 @@ spec('ladder-trace', (it) => {
     assert.ok(Math.max(...lines.map(({ length }) => length)) < 220);
   });
 
-  it('draws a message to itself', () => {
+  it('draws a message from the engine to itself', () => {
     const { trace } = bench();
     const id = trace.start();
     trace.note('out', flowTo('10.0.0.11', 5060), INVITE, 'c1');
     assert.match(trace.read(id)?.text ?? '', /\|o 7 INVITE sip:200@h\n/);
   });
 
-  it('writes an IPv6 end with brackets', () => {
+  it('writes an IPv6 endpoint in brackets', () => {
     const { trace } = bench();
     const id = trace.start();
     trace.note('in', { ...PHONE, remoteAddress: '2001:db8::7' }, INVITE, 'c1');

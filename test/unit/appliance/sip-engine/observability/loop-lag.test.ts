@@ -7,7 +7,7 @@ import {
 import { FakeClock, type Clock, type Timer } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** A clock whose timers come late, as those of a busy loop do. */
+/** A clock whose timers fire late, as on a busy event loop. */
 class LateClock implements Clock {
   readonly inner = new FakeClock();
   lateMs = 0;
@@ -35,7 +35,7 @@ function bench(options: Partial<LoopLagOptions> = {}) {
     ...options,
   });
   lag.start();
-  /** The timer that runs was set before: the lateness counts from the next one on. */
+  /** Advances through `count` samples. The pending timer is already set, so `lateMs` applies from the next one. */
   const looks = async (count: number, lateMs: number): Promise<void> => {
     for (let look = 0; look < count; look += 1) {
       clock.lateMs = lateMs;
@@ -58,27 +58,27 @@ function decide(lags: readonly number[]): string {
 }
 
 spec('loop-lag', (it) => {
-  it('turns new calls away after several bad looks in a row, and again lets them in after several good ones', () => {
+  it('enters overload after consecutive bad samples and leaves it after consecutive good ones', () => {
     assert.is(decide([50, 50, 50, 50, 0, 0, 0, 0, 0]), '..XXXXX..');
   });
 
-  it('is not moved by one long pause, nor by one quiet moment', () => {
+  it('ignores a single long pause and a single good sample', () => {
     assert.is(decide([5000, 0, 60, 60, 0, 60, 60, 49, 60]), '.........');
     assert.is(decide([60, 60, 60, 0, 0, 0, 60, 20, 20, 20, 21]), '..XXXXXXXXX');
   });
 
-  it('stays as it is between the two limits', () => {
+  it('keeps its state between the two thresholds', () => {
     assert.is(decide([30, 30, 30, 30, 60, 60, 60, 30, 30, 30, 30, 30]), '......XXXXXX');
   });
 
-  it('is on time with a loop that is', async () => {
+  it('reports no lag on an idle loop', async () => {
     const { lag, looks } = bench();
     await looks(50, 0);
     assert.equal(lag.read(), { p50: 0, p99: 0, max: 0 });
     assert.not.ok(lag.isOverloaded);
   });
 
-  it('tells how late it was since it was last asked', async () => {
+  it('reports the lag since the last read', async () => {
     const seen: number[] = [];
     const { lag, looks } = bench({ onLook: (lagMs) => seen.push(lagMs) });
     await looks(99, 4);
@@ -89,7 +89,7 @@ spec('loop-lag', (it) => {
     assert.equal(lag.read(), { p50: 0, p99: 0, max: 0 });
   });
 
-  it('tells of an overload once when it begins and once when it ends', async () => {
+  it('notifies once when overload begins and once when it ends', async () => {
     const { lag, told, looks } = bench();
     await looks(20, 80);
     assert.ok(lag.isOverloaded);
@@ -99,14 +99,14 @@ spec('loop-lag', (it) => {
     assert.equal(told, ['true', 'false']);
   });
 
-  it('keeps a bounded number of looks when nobody asks', async () => {
+  it('keeps a bounded number of samples between reads', async () => {
     const { lag, looks } = bench();
     await looks(1, 900);
     await looks(1100, 1);
     assert.equal(lag.read(), { p50: 1, p99: 1, max: 900 });
   });
 
-  it('starts once and stops', async () => {
+  it('has idempotent start and stop', async () => {
     const { clock, lag, looks } = bench();
     lag.start();
     assert.is(clock.inner.pendingTimers, 1);
@@ -117,7 +117,7 @@ spec('loop-lag', (it) => {
     assert.not.ok(lag.isOverloaded);
   });
 
-  it('is refused with limits that leave no room between in and out', () => {
+  it('rejects thresholds without hysteresis', () => {
     const limits = { ...LIMITS, leaveMs: 50 };
     assert.throws(() => new LoopLag({ clock: new FakeClock(), limits }), RangeError);
   });

@@ -17,14 +17,14 @@ function responsesOf(tally: ResponseTally): Record<string, number> {
 }
 
 spec('message-tally', (it) => {
-  it('counts requests by method, and what nobody has heard of as other', () => {
+  it('counts requests by method, and unknown methods as other', () => {
     const tally = new RequestTally();
     for (const method of ['INVITE', 'ACK', 'INVITE', 'invite', 'X', '', '__proto__', 'constructor'])
       tally.count(method);
     assert.equal(requestsOf(tally), { INVITE: 2, ACK: 1, other: 5 });
   });
 
-  it('counts responses by method and status, and statuses nobody has registered by their class', () => {
+  it('counts responses by method and status, and unregistered statuses by class', () => {
     const tally = new ResponseTally();
     for (const status of [100, 200, 200, 486, 608, 499, 299, 699]) tally.count('INVITE', status);
     tally.count('NEW', 200);
@@ -40,13 +40,13 @@ spec('message-tally', (it) => {
     });
   });
 
-  it('counts a status that is none without a place of its own', () => {
+  it('counts an invalid status as other', () => {
     const tally = new ResponseTally();
     for (const status of [-1, 0, 99, 700, 1e9, NaN, 200.5]) tally.count('BYE', status);
     assert.equal(responsesOf(tally), { 'BYE other': 7 });
   });
 
-  it('has a bounded number of labels, whatever comes', () => {
+  it('keeps the number of labels bounded', () => {
     const tally = new ResponseTally();
     for (let status = 0; status < 800; status += 1) {
       for (const method of ['INVITE', 'A', `M${String(status)}`]) tally.count(method, status);

@@ -15,7 +15,7 @@ interface Bench {
   readonly server: MetricsServer;
   readonly port: number;
   readonly logged: string[];
-  /** How often the text was made. */
+  /** Returns how many times the metrics text was rendered. */
   readonly made: () => number;
   health: Health;
 }
@@ -44,7 +44,7 @@ interface Answer {
   readonly body: string;
 }
 
-function ask(port: number, path: string, method = 'GET'): Promise<Answer> {
+function fetchPath(port: number, path: string, method = 'GET'): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const request = get({ host: '127.0.0.1', port, path, method, agent: false }, (response) => {
       let body = '';
@@ -76,27 +76,27 @@ function hold(t: TestContext, port: number, first = ''): Held {
 }
 
 spec('metrics-server', (it) => {
-  it('serves the metrics, and closes', async (t) => {
+  it('serves the metrics and closes the connection', async (t) => {
     const { port, server } = await open(t);
-    assert.equal(await ask(port, '/metrics'), {
+    assert.equal(await fetchPath(port, '/metrics'), {
       status: 200,
       type: 'text/plain; version=0.0.4',
       connection: 'close',
       body: 'made 1\n',
     });
-    await waitFor('the connection is gone', () => server.connections === 0);
+    await waitFor('the connection is closed', () => server.connections === 0);
   });
 
-  it('says whether all is well', async (t) => {
+  it('reports health on /health', async (t) => {
     const bench = await open(t);
-    assert.equal(JSON.parse((await ask(bench.port, '/health')).body), { ok: true, sentence: 'serves' });
+    assert.equal(JSON.parse((await fetchPath(bench.port, '/health')).body), { ok: true, sentence: 'serves' });
     bench.health = { ok: false, sentence: 'no application is connected' };
-    const ill = await ask(bench.port, '/health?verbose');
-    assert.is(ill.status, 503);
-    assert.equal(JSON.parse(ill.body), { ok: false, sentence: 'no application is connected' });
+    const unhealthy = await fetchPath(bench.port, '/health?verbose');
+    assert.is(unhealthy.status, 503);
+    assert.equal(JSON.parse(unhealthy.body), { ok: false, sentence: 'no application is connected' });
   });
 
-  it('has nothing else', async (t) => {
+  it('returns 404 for other paths and methods', async (t) => {
     const { port } = await open(t);
     for (const [path, method] of [
       ['/', 'GET'],
@@ -106,31 +106,31 @@ spec('metrics-server', (it) => {
       ['/metrics', 'POST'],
       ['/metrics', 'DELETE'],
     ] as const) {
-      assert.is((await ask(port, path, method)).status, 404, `${method} ${path}`);
+      assert.is((await fetchPath(port, path, method)).status, 404, `${method} ${path}`);
     }
   });
 
-  it('makes the text once a second, however many ask', async (t) => {
+  it('renders the metrics at most once per second', async (t) => {
     const { port, clock, made } = await open(t);
-    await Promise.all([1, 2, 3, 4, 5].map(() => ask(port, '/metrics')));
+    await Promise.all([1, 2, 3, 4, 5].map(() => fetchPath(port, '/metrics')));
     assert.is(made(), 1);
     await clock.advance(1000);
-    assert.is((await ask(port, '/metrics')).body, 'made 2\n');
+    assert.is((await fetchPath(port, '/metrics')).body, 'made 2\n');
   });
 
-  it('answers 500 when the metrics cannot be read, says so once in the log, and lives on', async (t) => {
+  it('returns 500 if the metrics cannot be read, logs once and keeps serving', async (t) => {
     const text = (): Promise<string> => Promise.reject(new Error('no such reading'));
     const { port, clock, logged } = await open(t, { metrics: { contentType: 'text/plain', text } });
     for (let round = 0; round < 3; round += 1) {
-      assert.is((await ask(port, '/metrics')).status, 500);
+      assert.is((await fetchPath(port, '/metrics')).status, 500);
       await clock.advance(1000);
     }
     assert.is(logged.length, 1);
     assert.match(logged[0] ?? '', /no such reading/);
-    assert.is((await ask(port, '/health')).status, 200);
+    assert.is((await fetchPath(port, '/health')).status, 200);
   });
 
-  it('closes whoever says nothing, or speaks slowly, or does not read', async (t) => {
+  it('times out clients that are silent, slow or not reading', async (t) => {
     const body = 'x'.repeat(8_000_000);
     const metrics = { contentType: 'text/plain', text: async () => body };
     const { port, server, clock } = await open(t, { metrics });
@@ -143,52 +143,52 @@ spec('metrics-server', (it) => {
     held[3]!.socket.pause();
     await waitFor('all are connected', () => server.connections >= 3);
     await clock.advance(5_000);
-    await waitFor('the server has ended them', () => server.connections === 0);
+    await waitFor('the server has closed them', () => server.connections === 0);
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('lets in who comes when others hold all connections: the oldest goes', async (t) => {
+  it('evicts the oldest connection at the limit', async (t) => {
     const { port, server } = await open(t, { connectionsMax: 3 });
     const held: Held[] = [];
     for (let count = 1; count <= 3; count += 1) {
       held.push(hold(t, port));
-      await waitFor('it is connected', () => server.connections === count);
+      await waitFor('the client is connected', () => server.connections === count);
     }
-    assert.is((await ask(port, '/health')).status, 200);
-    await waitFor('the oldest is gone', () => held[0]?.isClosed);
+    assert.is((await fetchPath(port, '/health')).status, 200);
+    await waitFor('the oldest connection is closed', () => held[0]?.isClosed);
     assert.equal(
       held.map(({ isClosed }) => isClosed),
       [true, false, false],
     );
   });
 
-  it('closes whoever speaks no HTTP, or too much of it', async (t) => {
+  it('closes a connection that sends non-HTTP data or oversized headers', async (t) => {
     const { port } = await open(t);
     for (const first of [
       'INVITE sip:a@b SIP/2.0\r\n\r\n',
       `GET / HTTP/1.1\r\nA: ${'a'.repeat(9000)}\r\n\r\n`,
     ]) {
       const held = hold(t, port, first);
-      await waitFor('it is closed', () => held.isClosed);
+      await waitFor('the connection is closed', () => held.isClosed);
     }
-    assert.is((await ask(port, '/health')).status, 200);
+    assert.is((await fetchPath(port, '/health')).status, 200);
   });
 
-  it('answers one request a connection', async (t) => {
+  it('serves one request per connection', async (t) => {
     const { port } = await open(t);
     let text = '';
     const held = hold(t, port, 'GET /health HTTP/1.1\r\nHost: a\r\n\r\n'.repeat(3));
     held.socket.on('data', (piece) => (text += piece.toString()));
-    await waitFor('it is closed', () => held.isClosed);
+    await waitFor('the connection is closed', () => held.isClosed);
     assert.is(text.split('HTTP/1.1 ').length - 1, 1, text);
   });
 
-  it('does not wait for anybody when it closes', async (t) => {
+  it('closes without waiting for clients', async (t) => {
     const { port, server, clock } = await open(t);
     const held = hold(t, port);
-    await waitFor('it is connected', () => server.connections === 1);
+    await waitFor('the client is connected', () => server.connections === 1);
     await server.close();
-    await waitFor('it is closed', () => held.isClosed);
+    await waitFor('the connection is closed', () => held.isClosed);
     assert.is(clock.pendingTimers, 0);
   });
 });

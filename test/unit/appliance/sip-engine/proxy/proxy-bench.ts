@@ -1,6 +1,7 @@
 /**
- * An engine that proxies, on virtual time: a caller, callees by the last number of their address, one application.
- * What it sends stands in `take()` as short lines: `11: INVITE`, `caller: 486 INVITE`, `app: 200`, `app: done`.
+ * A proxying engine on virtual time with one caller, one application, and callees identified by the last octet of their
+ * address. `take()` returns what the engine sent as short lines: `11: INVITE`, `caller: 486 INVITE`, `app: 200`,
+ * `app: done`.
  */
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
@@ -29,13 +30,13 @@ function parsed(bytes: Buffer): SipMessage {
 }
 
 export function flowOf(host: number, changes: Partial<SipFlow> = {}): SipFlow {
-  const place = {
+  const endpoints = {
     localAddress: US,
     localPort: 5060,
     remoteAddress: `${NET}${String(host)}`,
     remotePort: 5060,
   };
-  return { isReliable: false, protocol: 'udp', ...place, ...changes };
+  return { isReliable: false, protocol: 'udp', ...endpoints, ...changes };
 }
 
 export interface RequestOptions {
@@ -46,7 +47,7 @@ export interface RequestOptions {
   readonly cseq?: number;
   readonly from?: string;
   readonly to?: string;
-  /** Lines between CSeq and the body. */
+  /** Extra header lines, placed between CSeq and the body. */
   readonly lines?: readonly string[];
   readonly flow?: SipFlow;
 }
@@ -64,7 +65,7 @@ export interface ProxyOptions {
   readonly provisional?: string;
   readonly final?: string;
   readonly to: readonly number[];
-  /** Instead of `to`. */
+  /** Explicit destination URIs that override `to`. */
   readonly destinations?: readonly string[];
   readonly headers?: readonly string[];
 }
@@ -72,13 +73,13 @@ export interface ProxyOptions {
 export class ProxyBench {
   readonly clock = new FakeClock();
   readonly engine: SipEngine;
-  /** Streams that are open. */
+  /** IDs of the open connections. */
   readonly connections = new Set<number>();
-  /** Callees to whom nothing can be sent. */
+  /** Callees to which sending fails. */
   readonly unreachable = new Set<number>();
-  /** Names and the callees that they lead to. */
+  /** Host names and the callees that they resolve to. */
   readonly hosts = new Map<string, readonly number[]>();
-  /** The id of the last request that the application got. */
+  /** The transaction ID of the last request delivered to the application. */
   transactionId = '';
   readonly replies: ControlReply[] = [];
   readonly #sent: { readonly host: number; readonly message: SipMessage; readonly flow: SipFlow }[] = [];
@@ -144,7 +145,7 @@ export class ProxyBench {
     this.engine.onApplicationAuthenticated(this.#application());
   }
 
-  /** From the network. */
+  /** Delivers a message from the network to the engine. */
   receive(text: string | Buffer, flow: SipFlow): void {
     this.engine.receive(Buffer.from(text), flow);
   }
@@ -168,7 +169,7 @@ export class ProxyBench {
     this.receive(`${text.join('\r\n')}\r\n\r\n`, flow);
   }
 
-  /** The command of the application, as it comes over its connection. */
+  /** Sends the application's proxy command in its wire format. */
   proxy(options: ProxyOptions): void {
     const { to, headers = [], transactionId = this.transactionId } = options;
     const destinations = options.destinations ?? to.map((host) => `sip:100@${NET}${String(host)}`);
@@ -185,11 +186,11 @@ export class ProxyBench {
       ...destinations,
     ];
     const text = [`INVITE ${destinations[0] ?? ''} SIP/2.0`, ...headers, '', ''].join('\r\n');
-    this.say(`${fields.join('|')}\r\n${text}`);
+    this.sendCommand(`${fields.join('|')}\r\n${text}`);
   }
 
-  /** Anything that the application may say. */
-  say(payload: string): void {
+  /** Sends a raw control command from the application. */
+  sendCommand(payload: string): void {
     this.engine.onCommand(this.#application(), parseControlCommand(Buffer.from(payload)) as EngineCommand);
   }
 
@@ -197,7 +198,7 @@ export class ProxyBench {
     this.engine.onApplicationGone(this.#application());
   }
 
-  /** What a callee, or the caller, got last. */
+  /** Returns the last message sent to `host` whose name starts with `name`. */
   last(host: number, name = ''): SipMessage {
     const found = this.#sent.findLast((sent) => sent.host === host && nameOf(sent.message).startsWith(name));
     if (found === undefined) throw new Error(`nothing was sent to ${String(host)}: ${name}`);
@@ -208,7 +209,7 @@ export class ProxyBench {
     return this.#sent.findLast((sent) => sent.host === host)?.flow;
   }
 
-  /** A callee answers what it got last, or the last request of that method. */
+  /** Makes a callee respond to the last request it received, optionally of a given method. */
   answer(host: number, status: number, options: AnswerOptions = {}): void {
     this.receive(this.responseOf(host, status, options), flowOf(host));
   }
@@ -231,19 +232,19 @@ export class ProxyBench {
     return builder.build().toString('latin1');
   }
 
-  /** The caller acknowledges the refusal it got. */
+  /** Makes the caller acknowledge the last rejection. */
   acknowledge(): void {
     const { to } = this.last(CALLER);
     const tag = to.tag === undefined ? '' : `;tag=${to.tag}`;
     this.request({ method: 'ACK', to: `<sip:100@${US}>${tag}` });
   }
 
-  /** What was sent since the last time. */
+  /** Returns the log lines since the last call. */
   take(): string[] {
     return this.#log.splice(0);
   }
 
-  /** INVITE, its 100, and the application has it. */
+  /** Sends a request from the caller and discards the log of its 100 and its delivery to the application. */
   call(options: RequestOptions = {}): void {
     this.request(options);
     this.take();
@@ -296,7 +297,7 @@ function nameOf(message: SipMessage): string {
   return message.isRequest ? message.method : `${String(message.status)} ${message.cseq.method}`;
 }
 
-/** Without the call records, for those who do not look at them. */
-export function withoutRecords(lines: readonly string[]): string[] {
+/** Removes the CDR lines, for tests that do not check them. */
+export function withoutCdrs(lines: readonly string[]): string[] {
   return lines.filter((line) => !line.startsWith('cdr:'));
 }

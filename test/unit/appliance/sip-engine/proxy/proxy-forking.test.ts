@@ -1,14 +1,14 @@
 import { assert, spec } from '../../../../support/spec.js';
-import { ProxyBench, withoutRecords } from './proxy-bench.js';
+import { ProxyBench, withoutCdrs } from './proxy-bench.js';
 
 const INVITE_END_MS = 32_000;
 
 function taken(bench: ProxyBench): string[] {
-  return withoutRecords(bench.take());
+  return withoutCdrs(bench.take());
 }
 
-spec('a proxied INVITE', (it) => {
-  it('goes to the next target when the first is busy, and ends with the answer of that one', () => {
+spec('proxied INVITE', (it) => {
+  it('tries the next target when the first is busy and forwards its answer', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12] });
@@ -24,7 +24,7 @@ spec('a proxied INVITE', (it) => {
     assert.is(bench.last(1).to.tag, 'callee12');
   });
 
-  it('goes to the next address of its target when one is silent or cannot serve, before the next target', async () => {
+  it("tries a target's other addresses after a timeout or 503 before the next target", async () => {
     const bench = new ProxyBench();
     bench.hosts.set('carrier.example', [11, 12, 13]);
     bench.call();
@@ -43,7 +43,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['13: ACK', 'app: 486', '14: INVITE']);
   });
 
-  it('rings everywhere at once, and where it is not answered it is cancelled', () => {
+  it('forks in parallel and cancels the other branches on a 2xx', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12, 13], simultaneous: true });
@@ -63,12 +63,12 @@ spec('a proxied INVITE', (it) => {
     bench.answer(12, 200, { method: 'CANCEL' });
     bench.answer(12, 487, { method: 'INVITE' });
     assert.equal(taken(bench), ['12: ACK']);
-    // 13 had said nothing yet: its CANCEL waits for that.
+    // Target 13 has not responded yet, so its CANCEL is held until it does.
     bench.answer(13, 180);
     assert.equal(taken(bench), ['13: CANCEL']);
   });
 
-  it('is answered twice when two pick up, and each 2xx that comes again is forwarded again', () => {
+  it('forwards the 2xx of every branch, including retransmissions', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12], simultaneous: true });
@@ -79,7 +79,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['caller: 200 INVITE', 'caller: 200 INVITE']);
   });
 
-  it('follows a 302 to the Contact with the highest q, with that as its Request-URI', () => {
+  it('follows a 302 to the Contact with the highest q and uses it as Request-URI', () => {
     const bench = new ProxyBench();
     bench.call({ uri: 'sip:100@192.0.2.77' });
     bench.proxy({ to: [11], follow: true });
@@ -94,7 +94,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['13: ACK', 'app: 302', 'caller: 302 INVITE', 'app: OK done']);
   });
 
-  it('brings a 302 to the caller unless it is to be followed', () => {
+  it('forwards a 302 to the caller unless followRedirects is set', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -102,7 +102,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['11: INVITE', '11: ACK', 'app: 302', 'caller: 302 INVITE', 'app: OK done']);
   });
 
-  it('ends with the best refusal, to which the challenges of other targets are added', () => {
+  it('forwards the best rejection with the challenges of the other targets added', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12, 13], simultaneous: true });
@@ -115,7 +115,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(refusal.headerAll('WWW-Authenticate'), ['Digest realm="c", nonce="2"']);
   });
 
-  it('tries nobody else after a 6xx, and waits for whom it cancels', () => {
+  it('tries no more targets after a 6xx and waits for the cancelled branches', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12], simultaneous: true });
@@ -132,7 +132,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(serial), ['11: INVITE', '11: ACK', 'app: 603', 'caller: 603 INVITE', 'app: OK done']);
   });
 
-  it('is cancelled by its caller at every target, and ends with what they say', () => {
+  it("forwards the caller's CANCEL to every target and waits for their final responses", () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12], simultaneous: true });
@@ -148,7 +148,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['12: ACK', 'app: 487', 'caller: 487 INVITE', 'app: OK done']);
   });
 
-  it('is not given to the next target once its caller gave up', () => {
+  it('tries no more targets after the caller cancels', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12] });
@@ -158,7 +158,7 @@ spec('a proxied INVITE', (it) => {
     assert.not.ok(taken(bench).includes('12: INVITE'));
   });
 
-  it('ends with 487 when the target of a cancelled one never says a word', async () => {
+  it('ends with 487 if the target of a cancelled INVITE never responds', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -167,13 +167,13 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench).slice(-2), ['caller: 487 INVITE', 'app: OK done']);
   });
 
-  it('goes on to the next target when the first has said nothing in the time it had', async () => {
+  it('moves to the next target on the provisional timeout', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12], provisional: '2s', final: '10s' });
     taken(bench);
     await bench.clock.advance(1990);
-    assert.equal(taken(bench), ['11: INVITE', '11: INVITE'], 'only said again');
+    assert.equal(taken(bench), ['11: INVITE', '11: INVITE'], 'only retransmissions');
     await bench.clock.advance(20);
     assert.equal(taken(bench), ['12: INVITE']);
     bench.answer(12, 180);
@@ -182,7 +182,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(
       taken(bench).filter((line) => line !== '11: INVITE'),
       ['caller: 180 INVITE', '11: CANCEL'],
-      'who comes too late is cancelled',
+      'a target that responds too late is cancelled',
     );
     await bench.clock.advance(1000);
     assert.equal(taken(bench).includes('12: CANCEL'), true);
@@ -190,7 +190,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['12: ACK', 'app: 487', 'caller: 408 INVITE', 'app: OK done']);
   });
 
-  it('ends with 408 when nobody has said anything, as soon as nobody is to be waited for', async () => {
+  it('ends with 408 as soon as the last silent target times out', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11], provisional: '1500ms' });
@@ -199,7 +199,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(said, ['caller: 408 INVITE', 'app: OK done']);
   });
 
-  it('lets the answer of one that was given up count as long as nothing else is said', async () => {
+  it('accepts a late 2xx from a timed-out target if no final response was sent', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12], provisional: '1s' });
@@ -209,7 +209,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['caller: 200 INVITE', 'app: 200', 'app: OK done']);
   });
 
-  it('rings no longer than timer C', async () => {
+  it('cancels a ringing branch on timer C', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -221,7 +221,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['11: ACK', 'app: 487', 'caller: 487 INVITE', 'app: OK done']);
   });
 
-  it('ends with 500 where nothing can be sent, after all targets have been tried', () => {
+  it('ends with 500 if no target is reachable', () => {
     const bench = new ProxyBench();
     bench.unreachable.add(11);
     bench.call();
@@ -229,7 +229,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal(taken(bench), ['caller: 500 INVITE', 'app: OK done']);
   });
 
-  it('leaves nothing behind, be it that nothing could be sent, or that one of two has answered', async () => {
+  it('leaks no state after a send failure or a partly answered fork', async () => {
     const bench = new ProxyBench();
     bench.unreachable.add(11);
     bench.call();
@@ -243,7 +243,7 @@ spec('a proxied INVITE', (it) => {
     assert.equal([transactions.transactions, transactions.timers, proxyBranches], [0, 0, 0]);
   });
 
-  it('absorbs what comes again, from the caller and from a target', async () => {
+  it('absorbs retransmissions from the caller and from a target', async () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -262,7 +262,7 @@ spec('a proxied INVITE', (it) => {
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('leaves attempt and end of each target in the call records', () => {
+  it('writes CDRs for the attempt and outcome of each target', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11, 12] });

@@ -1,12 +1,12 @@
 import { assert, spec } from '../../../../support/spec.js';
-import { flowOf, ProxyBench, US, withoutRecords } from './proxy-bench.js';
+import { flowOf, ProxyBench, US, withoutCdrs } from './proxy-bench.js';
 
 function taken(bench: ProxyBench): string[] {
-  return withoutRecords(bench.take());
+  return withoutCdrs(bench.take());
 }
 
-spec('a request that is forwarded', (it) => {
-  it('keeps every line that is not ours, to the byte', () => {
+spec('forwarded request', (it) => {
+  it('preserves all other header lines byte for byte', () => {
     const bench = new ProxyBench();
     const odd = ['x-Odd:   spaced , "quoted"', 'Subject: folded\r\n  twice', 's:compact'];
     bench.call({ lines: ['Max-Forwards: 70', ...odd] });
@@ -18,18 +18,22 @@ spec('a request that is forwarded', (it) => {
     assert.is(sent.vias.length, 2);
     assert.is(sent.via.host, US);
     assert.match(sent.via.branch ?? '', /^z9hG4bKA-[0-9a-f]{20}$/);
-    assert.is(sent.requestUri, 'sip:100@192.0.2.11', 'it was for us: the destination takes our place');
+    assert.is(
+      sent.requestUri,
+      'sip:100@192.0.2.11',
+      'a Request-URI that names the engine is replaced by the destination',
+    );
     assert.equal(sent.headerAll('Record-Route'), []);
   });
 
-  it('keeps a Request-URI that is not ours: the destination is only the next hop', () => {
+  it('keeps a foreign Request-URI and uses the destination only as next hop', () => {
     const bench = new ProxyBench();
     bench.call({ uri: 'sip:100@hospital.example' });
     bench.proxy({ to: [11] });
     assert.is(bench.last(11).requestUri, 'sip:100@hospital.example');
   });
 
-  it('has a Record-Route with a proof when we are to remain in the dialog', () => {
+  it('adds a signed Record-Route with remainInDialog', () => {
     const bench = new ProxyBench();
     bench.call({ lines: ['Record-Route: <sip:192.0.2.9;lr>'] });
     bench.proxy({ to: [11], remain: true });
@@ -38,7 +42,7 @@ spec('a request that is forwarded', (it) => {
     assert.is(other, '<sip:192.0.2.9;lr>');
   });
 
-  it('has two of them when it came over another transport', () => {
+  it('adds two Record-Routes when the transport changes', () => {
     const bench = new ProxyBench();
     bench.connections.add(7);
     const flow = flowOf(1, { protocol: 'tcp', isReliable: true, connectionId: 7 });
@@ -48,14 +52,14 @@ spec('a request that is forwarded', (it) => {
     assert.equal(uris, ['sip:192.0.2.100:5060;lr', 'sip:192.0.2.100:5060;transport=tcp;lr']);
   });
 
-  it('loses the values of Route that name us, also where they share a line with others', () => {
+  it('removes the Route values that name the engine, even from a shared line', () => {
     const bench = new ProxyBench();
     bench.call({ lines: [`Route: <sip:${US};lr>, <sip:${US}:5060;transport=tcp;lr>, <sip:192.0.2.11;lr>`] });
     bench.proxy({ to: [11] });
     assert.equal(bench.last(11).headerAll('Route'), ['<sip:192.0.2.11;lr>']);
   });
 
-  it('takes headers of the application, but none that belong to the call', () => {
+  it("adds the application's headers but not dialog or Via headers", () => {
     const bench = new ProxyBench();
     bench.call({ lines: ['Subject: old'] });
     const headers = [
@@ -73,28 +77,28 @@ spec('a request that is forwarded', (it) => {
     assert.is(sent.vias.length, 2);
   });
 
-  it('is refused with 483 when it has no hop left', () => {
+  it('is rejected with 483 when Max-Forwards is 0', () => {
     const bench = new ProxyBench();
     bench.call({ lines: ['Max-Forwards: 0'] });
     bench.proxy({ to: [11] });
     assert.equal(taken(bench), ['caller: 483 INVITE', 'app: OK done']);
   });
 
-  it('is refused with 420 when it requires something of proxies (16.3)', () => {
+  it('is rejected with 420 if it has Proxy-Require (16.3)', () => {
     const bench = new ProxyBench();
     bench.call({ lines: ['Max-Forwards: 70', 'Proxy-Require: privacy, warp'] });
     bench.proxy({ to: [11] });
     assert.equal(taken(bench), ['caller: 420 INVITE', 'app: OK done']);
   });
 
-  it('that becomes too long by what we add is refused, as nobody would read it', () => {
+  it('is rejected with 513 if the added headers make it too large', () => {
     const bench = new ProxyBench();
     bench.call({ lines: Array<string>(491).fill('Z: y') });
     bench.proxy({ to: [11], remain: true });
     assert.equal(taken(bench), ['caller: 513 INVITE', 'app: OK done']);
   });
 
-  it('is answered to its caller whatever a target makes of the Vias', () => {
+  it('returns the response to the caller even if the target has dropped a Via', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -104,14 +108,14 @@ spec('a request that is forwarded', (it) => {
     assert.equal(taken(bench).slice(-3), ['caller: 200 INVITE', 'app: 200', 'app: OK done']);
   });
 
-  it('is not sent to ourselves', () => {
+  it('is rejected with 482 if the destination is the engine itself', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [100] });
     assert.equal(taken(bench), ['caller: 482 INVITE', 'app: OK done']);
   });
 
-  it('may be a REGISTER, which gets a Path without proof', () => {
+  it('adds an unsigned Path to a REGISTER', () => {
     const bench = new ProxyBench();
     bench.call({ method: 'REGISTER', lines: ['Path: <sip:192.0.2.9;lr>'] });
     bench.proxy({ to: [11], remain: true });
@@ -121,7 +125,7 @@ spec('a request that is forwarded', (it) => {
     assert.equal(taken(bench), ['11: REGISTER', 'caller: 200 REGISTER', 'app: 200', 'app: OK done']);
   });
 
-  it('other than INVITE gets no 408: it would come too late', async () => {
+  it('sends no 408 for a non-INVITE request, because it would arrive too late', async () => {
     const bench = new ProxyBench();
     bench.call({ method: 'OPTIONS' });
     bench.proxy({ to: [11], final: '2s' });
@@ -131,8 +135,8 @@ spec('a request that is forwarded', (it) => {
   });
 });
 
-spec('the command proxy', (it) => {
-  it('is refused for a request that is not there, or has an answer, or is proxied already', () => {
+spec('proxy command', (it) => {
+  it('fails for an unknown or already proxied transaction', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11], transactionId: 'nobody' });
@@ -143,16 +147,16 @@ spec('the command proxy', (it) => {
     assert.equal(taken(bench), [`app: NOK Unknown transaction id: ${bench.transactionId}`]);
   });
 
-  it('is refused once the application itself has said that it rings', () => {
+  it('fails after the application has sent its own 180', () => {
     const bench = new ProxyBench();
     bench.call();
-    bench.say(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 180 Ringing\r\n\r\n`);
+    bench.sendCommand(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 180 Ringing\r\n\r\n`);
     taken(bench);
     bench.proxy({ to: [11] });
     assert.equal(taken(bench), [`app: NOK Unknown transaction id: ${bench.transactionId}`]);
   });
 
-  it('is refused for a destination that is no URI, and the application may still answer', () => {
+  it('fails for an invalid destination and leaves the request with the application', () => {
     const bench = new ProxyBench();
     bench.call();
     for (const uri of ['sip:100@192.0.2.11;a b', 'tel:112', 'sip:100@192.0.2.11?Route=x', 'sip:']) {
@@ -163,16 +167,16 @@ spec('the command proxy', (it) => {
     assert.equal(taken(bench), ['11: INVITE']);
   });
 
-  it('takes the answer out of the hands of the application', () => {
+  it('prevents the application from responding afterwards', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
     taken(bench);
-    bench.say(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 200 OK\r\n\r\n`);
+    bench.sendCommand(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 200 OK\r\n\r\n`);
     assert.equal(taken(bench), ['app: NOK Response not sent due to unknown transaction']);
   });
 
-  it('goes on without its application', () => {
+  it('continues after the application disconnects', () => {
     const bench = new ProxyBench();
     bench.call();
     bench.proxy({ to: [11] });
@@ -182,7 +186,7 @@ spec('the command proxy', (it) => {
   });
 });
 
-spec('a request that a service has proxied', (it) => {
+spec('request proxied by a request handler', (it) => {
   const plan = {
     destinations: ['sip:100@192.0.2.11'],
     remainInDialog: true,
@@ -190,7 +194,7 @@ spec('a request that a service has proxied', (it) => {
     simultaneous: false,
   };
 
-  it('goes to its target and is answered, and no application hears of it', () => {
+  it('is forwarded and answered without involving an application', () => {
     const bench = new ProxyBench({ gatekeeper: { gate: () => ({ kind: 'proxy', plan }) } });
     bench.request();
     assert.ok(bench.take().includes('11: INVITE'));
@@ -202,7 +206,7 @@ spec('a request that a service has proxied', (it) => {
     );
   });
 
-  it('is refused when its service names something else than a URI, or it has no hop left', () => {
+  it('is rejected with 500 for an invalid destination and 483 when Max-Forwards is 0', () => {
     const destinations = ['nowhere'];
     const bad = new ProxyBench({
       gatekeeper: { gate: () => ({ kind: 'proxy', plan: { ...plan, destinations } }) },

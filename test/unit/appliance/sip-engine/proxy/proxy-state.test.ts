@@ -42,14 +42,14 @@ function effectText(effect: ProxyEffect<string>): string {
   }
 }
 
-/** `Name phases [waiting]: effects`; `.` when nothing changes and nothing is done. */
+/** Formats a step as `Name phases [waiting]: effects`, or `.` if it has no state change and no effects. */
 function stepText(before: State | undefined, { state, effects }: ProxyStep<string>): string {
   if (state === before && effects.length === 0) return '.';
   const waiting = state.waiting.length === 0 ? '' : ` [${state.waiting.map(({ uri }) => uri).join(' ')}]`;
   return `${state.name} ${state.branches.join(' ')}${waiting}: ${effects.map(effectText).join(', ')}`;
 }
 
-/** Branch 0 is the one that events are about; `sip:next` waits while targets are tried. */
+/** Builds a state. Events apply to branch 0, and in `Searching` the target `sip:next` is still waiting. */
 function stateOf(name: State['name'], phases: readonly BranchPhase[], changes: Partial<State> = {}): State {
   return {
     name,
@@ -103,7 +103,7 @@ const STATES: Readonly<Record<string, State>> = {
 
 const BEGIN = 'begin 1 sip:next, provisional 1=2000, final 1=60000';
 
-/** What is not listed changes nothing and does nothing. */
+/** Unlisted pairs of state and event cause no change and no effects. */
 const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Searching, calling': {
     '100': 'Searching ringing [sip:next]: -provisional 0',
@@ -213,7 +213,7 @@ function start(destinations: readonly string[], changes: Partial<ProxyPolicy> = 
   return startProxy(destinations, { ...POLICY, ...changes });
 }
 
-/** The text of the step after the last event. */
+/** Applies the events in order and formats the last step. */
 function after(first: ProxyStep<string>, ...events: readonly Event[]): string {
   let step = first;
   for (const event of events) step = nextProxyState(step.state, event);
@@ -224,19 +224,19 @@ function of(branch: number, status: number): Event {
   return { kind: 'response', branch, status, response: `${String(status)}@${String(branch)}`, contacts: [] };
 }
 
-spec('the state of a proxied request', (it) => {
+spec('proxy state machine', (it) => {
   it('follows the matrix for every state and event', () => {
     assert.equal(matrixOf(STATES), MATRIX);
   });
 
-  it('begins with the first target, or with all of them', () => {
+  it('starts with the first target, or with all of them in parallel', () => {
     const times = { provisionalTimeoutMs: undefined, finalTimeoutMs: undefined };
     assert.is(after(start(['sip:a', 'sip:b', 'sip:a'], times)), 'Searching calling [sip:b]: begin 0 sip:a');
     const all = start(['sip:a', 'sip:b'], { ...times, isSimultaneous: true });
     assert.is(after(all), 'Searching calling calling: begin 0 sip:a, begin 1 sip:b');
   });
 
-  it('counts a target that was cancelled for its time-out as silent', () => {
+  it('treats the 487 of a target cancelled on timeout as no response', () => {
     const expired: Event = { kind: 'timer', branch: 0, timer: 'final' };
     assert.is(
       after(start(['sip:a']), of(0, 180), expired, of(0, 487)),
@@ -248,7 +248,7 @@ spec('the state of a proxied request', (it) => {
     );
   });
 
-  it('tries the next address of a target before the next target, as long as it is looking for somebody', () => {
+  it("tries a target's next address before the next target, while still searching", () => {
     const found: Event = { kind: 'found', branch: 0, other: { uri: 'sip:a', isRedirect: false, flows: [] } };
     const first = start(['sip:a', 'sip:b'], { provisionalTimeoutMs: undefined, finalTimeoutMs: undefined });
     const lost: Event = { kind: 'lost', branch: 0, status: 408 };
@@ -258,7 +258,7 @@ spec('the state of a proxied request', (it) => {
     assert.match(after(first, found, { kind: 'cancel' }, lost), /^Failed ended: refuse 487/);
   });
 
-  it('says nothing to a request other than INVITE that nobody has answered', () => {
+  it('sends no response when a non-INVITE request times out', () => {
     const lost: Event = { kind: 'lost', branch: 0, status: 408 };
     assert.is(
       after(start(['sip:a'], { isInvite: false }), lost),
@@ -266,7 +266,7 @@ spec('the state of a proxied request', (it) => {
     );
   });
 
-  it('follows redirections only if it shall, and never more than a hundred', () => {
+  it('follows redirects only if enabled, up to 100 branches', () => {
     const stays = after(start(['sip:a'], { followRedirects: false }), response(302, ['sip:b']));
     assert.is(stays, 'Failed ended: report 302, -provisional 0, -final 0, refuse 302 302, done');
     let { state } = start(['sip:0']);
@@ -281,11 +281,11 @@ spec('the state of a proxied request', (it) => {
   });
 });
 
-spec('the best refusal', (it) => {
+spec('best response selection', (it) => {
   const best = (...statuses: readonly number[]): number =>
     chooseBest(statuses.map((status) => ({ status, response: String(status) }))).status;
 
-  it('is a 6xx, else of the lowest class, and then what the caller can do something about', () => {
+  it('prefers 6xx, then the lowest class, then a status that the caller can act on', () => {
     assert.is(best(486, 603, 302), 603);
     assert.is(best(500, 486, 302), 302);
     assert.is(best(500, 486, 404), 486);
@@ -293,11 +293,11 @@ spec('the best refusal', (it) => {
     assert.is(best(503, 502), 502);
   });
 
-  it('is never a 503, which would speak of us', () => {
+  it('converts 503 to 500, because 503 would refer to the proxy itself', () => {
     assert.equal(chooseBest([{ status: 503, response: 'x' }]), { status: 500, response: undefined });
   });
 
-  it('is what somebody said rather than that somebody was silent, and 408 when there is nothing', () => {
+  it('prefers a received response to a timeout and defaults to 408', () => {
     const silent = { status: 408, response: undefined };
     assert.is(chooseBest([silent, { status: 486, response: 'x' }]).status, 486);
     assert.equal(chooseBest([]), silent);

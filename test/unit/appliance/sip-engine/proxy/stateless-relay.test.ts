@@ -1,16 +1,19 @@
 import { ProxyKey } from '../../../../../appliance/sip-engine/proxy/proxy-key.js';
 import { assert, spec } from '../../../../support/spec.js';
-import { flowOf, ProxyBench, US, withoutRecords, type RequestOptions } from './proxy-bench.js';
+import { flowOf, ProxyBench, US, withoutCdrs, type RequestOptions } from './proxy-bench.js';
 
 const CALLEE = `<sip:100@${US}>;tag=callee11`;
 const CALLER = '<sip:caller@192.0.2.1>;tag=caller';
 const KEY = Buffer.alloc(32, 'k');
 
 function taken(bench: ProxyBench): string[] {
-  return withoutRecords(bench.take());
+  return withoutCdrs(bench.take());
 }
 
-/** An answered call in which we have remained. @returns the Route of its requests */
+/**
+ * Sets up an answered call that the engine has record-routed.
+ * @returns The bench and the Route value for in-dialog requests.
+ */
 function answered(options: { readonly flow?: ReturnType<typeof flowOf> } = {}): [ProxyBench, string] {
   const bench = new ProxyBench({ proxyKey: KEY });
   if (options.flow?.connectionId !== undefined) bench.connections.add(options.flow.connectionId);
@@ -26,8 +29,8 @@ function inDialog(method: string, route: string, more: Partial<RequestOptions> =
   return { method, uri: 'sip:somebody@192.0.2.11', to: CALLEE, branch: `z9hG4bK${method}`, lines, ...more };
 }
 
-spec('a request in a call that was proxied', (it) => {
-  it('is forwarded by its Route, and its response comes back', () => {
+spec('in-dialog request of a proxied call', (it) => {
+  it('is forwarded statelessly by its Route, and the response is relayed back', () => {
     const [bench, route] = answered();
     bench.request(inDialog('ACK', route));
     bench.request(inDialog('BYE', route, { cseq: 2 }));
@@ -42,7 +45,7 @@ spec('a request in a call that was proxied', (it) => {
     assert.is(bench.engine.counts().transactions.byState['nonInviteServer.Trying'], undefined);
   });
 
-  it('is forwarded the other way round as well, to the next Route where there is one', () => {
+  it('is forwarded in the reverse direction too, to the next Route if there is one', () => {
     const [bench, route] = answered();
     const lines = [`Route: ${route}, <sip:192.0.2.12;lr>`];
     const back = { host: 11, from: CALLEE, to: CALLER, uri: 'sip:caller@192.0.2.1', lines };
@@ -53,7 +56,7 @@ spec('a request in a call that was proxied', (it) => {
     assert.equal(taken(bench), ['11: 200 BYE']);
   });
 
-  it('has the same branch each time it comes, and so have its CANCEL and its ACK', () => {
+  it('keeps the same branch for retransmissions, CANCEL and ACK', () => {
     const [bench, route] = answered();
     const branches = ['INVITE', 'INVITE', 'CANCEL', 'ACK'].map((method) => {
       bench.request(inDialog(method, route, { cseq: 3, branch: 'z9hG4bKre' }));
@@ -62,7 +65,7 @@ spec('a request in a call that was proxied', (it) => {
     assert.is(new Set(branches).size, 1);
   });
 
-  it('comes back over the connection of a caller on TCP, while that is there', () => {
+  it("returns the response on the caller's TCP connection while it is open", () => {
     const flow = flowOf(1, { protocol: 'tcp', isReliable: true, connectionId: 7, remotePort: 40_000 });
     const [bench, route] = answered({ flow });
     bench.request(inDialog('BYE', route, { flow }));
@@ -74,7 +77,7 @@ spec('a request in a call that was proxied', (it) => {
     assert.equal(taken(bench), []);
   });
 
-  it('is forwarded by a partner with the same key, which never saw the call', () => {
+  it('is forwarded by a partner that has the same key but never saw the call', () => {
     const [, route] = answered();
     const partner = new ProxyBench({ proxyKey: KEY });
     partner.request(inDialog('BYE', route));
@@ -84,18 +87,18 @@ spec('a request in a call that was proxied', (it) => {
     assert.equal(taken(other), ['caller: 481 BYE']);
   });
 
-  it('stays here when it belongs to a dialog of ours', () => {
+  it('is handled locally if it belongs to a local dialog', () => {
     const bench = new ProxyBench({ proxyKey: KEY });
     bench.call();
     const to = 'To: <sip:100@192.0.2.100>;tag=callee11';
-    bench.say(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 200 OK\r\n${to}\r\n\r\n`);
+    bench.sendCommand(`cmd|sip|${bench.transactionId}|\r\nSIP/2.0 200 OK\r\n${to}\r\n\r\n`);
     bench.take();
     const proof = new ProxyKey(KEY).routeProof('call-1', 'caller');
     bench.request(inDialog('BYE', `<sip:${US};lr;wl=${proof}>`, { cseq: 2 }));
     assert.equal(taken(bench), ['app: request']);
   });
 
-  it('is refused with 483 when it has no hop left; an ACK is dropped', () => {
+  it('is rejected with 483 when Max-Forwards is 0, or dropped if it is an ACK', () => {
     const [bench, route] = answered();
     const lines = [`Route: ${route}`, 'Max-Forwards: 0'];
     bench.request(inDialog('BYE', route, { lines }));
@@ -103,7 +106,7 @@ spec('a request in a call that was proxied', (it) => {
     assert.equal(taken(bench), ['caller: 483 BYE']);
   });
 
-  it('is refused where it leads nowhere, or back to us', () => {
+  it('is rejected if the next hop is unresolvable or is the engine itself', () => {
     const [bench, route] = answered();
     bench.request(inDialog('BYE', route, { uri: 'sip:x@nowhere.invalid' }));
     bench.request(inDialog('BYE', `${route}, <sip:192.0.2.100>`, { branch: 'z9hG4bKb' }));
@@ -112,8 +115,8 @@ spec('a request in a call that was proxied', (it) => {
   });
 });
 
-spec('an open relay', (it) => {
-  it('is what we are not: a Route of ours without proof, or with that of another call, forwards nothing', () => {
+spec('open relay protection', (it) => {
+  it('does not forward on a Route with a missing, forged or foreign signature', () => {
     const [bench, route] = answered();
     const forged = [`<sip:${US};lr>`, `<sip:${US};lr;wl=000000000000000000000000>`, `<sip:${US};lr;wl>`];
     for (const [index, value] of forged.entries()) {
@@ -124,13 +127,13 @@ spec('an open relay', (it) => {
     assert.equal(taken(bench), Array<string>(5).fill('caller: 481 BYE'));
   });
 
-  it('is what we are not: a new request is for an application, whatever its Route', () => {
+  it('delivers an out-of-dialog request to an application regardless of its Route', () => {
     const [bench, route] = answered();
     bench.request(inDialog('OPTIONS', route, { to: `<sip:100@${US}>` }));
     assert.equal(taken(bench), ['app: request']);
   });
 
-  it('is what we are not: a response goes nowhere but to where its request came from', () => {
+  it('relays a response only to the source of its request', () => {
     const [bench, route] = answered();
     bench.request(inDialog('BYE', route, { cseq: 2 }));
     const { via } = bench.last(11);

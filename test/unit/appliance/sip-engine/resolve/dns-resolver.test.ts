@@ -25,7 +25,7 @@ const server = (name: string, priority = 0, weight = 0): SrvRecord => ({
   weight,
 });
 
-/** Answers by table; a name that is not there fails as in DNS, one whose answer is 'never' hangs. */
+/** Answers from tables. An unlisted name fails with ENOTFOUND, and a name set to 'never' hangs. */
 class FakeDns {
   readonly asked: string[] = [];
   readonly srv: Record<string, readonly SrvRecord[] | 'never'> = {};
@@ -61,14 +61,14 @@ function shown(addresses: readonly Address[]): string[] {
   return addresses.map(({ protocol, address, port }) => `${protocol} ${address} ${String(port)}`);
 }
 
-spec('the resolver', (it) => {
-  it('answers a numeric target at once, without a promise and without a question', () => {
+spec('DnsResolver', (it) => {
+  it('resolves a numeric target synchronously without a query', () => {
     const { dns, resolver } = setUp();
     assert.equal(resolver.resolve(numeric), [{ protocol: 'udp', address: '192.0.2.1', port: 5060 }]);
     assert.equal(dns.asked, []);
   });
 
-  it('asks for the addresses of a host with a port, both families in the order of the system', async () => {
+  it('looks up a host with a port and keeps both address families in system order', async () => {
     const { dns, resolver } = setUp();
     dns.hosts['a.example'] = ['2001:db8::1', '192.0.2.1'];
     assert.equal(shown(await resolver.resolve(host('a.example'))), [
@@ -78,7 +78,7 @@ spec('the resolver', (it) => {
     assert.equal(dns.asked, ['a.example']);
   });
 
-  it('asks for the service first, and takes its servers by priority with their ports', async () => {
+  it('queries SRV first and uses the servers by priority with their ports', async () => {
     const { dns, resolver } = setUp();
     dns.srv['_sip._udp.a.example'] = [server('two', 20), server('one', 10)];
     dns.hosts['one'] = ['192.0.2.1', '192.0.2.11'];
@@ -87,13 +87,13 @@ spec('the resolver', (it) => {
     assert.equal(found, ['udp 192.0.2.1 5090', 'udp 192.0.2.11 5090', 'udp 192.0.2.2 5090']);
   });
 
-  it('falls back to the host with the default port where there is no such service', async () => {
+  it('falls back to the host and default port without an SRV record', async () => {
     const { dns, resolver } = setUp();
     dns.hosts['a.example'] = ['192.0.2.1'];
     assert.equal(shown(await resolver.resolve(service('a.example'))), ['udp 192.0.2.1 5060']);
   });
 
-  it('leads nowhere where the service is denied, and leaves out servers that do not resolve', async () => {
+  it('returns nothing for the SRV target "." and skips servers that do not resolve', async () => {
     const { dns, resolver } = setUp();
     dns.srv['_sip._udp.no.example'] = [server('.')];
     dns.hosts['no.example'] = ['192.0.2.1'];
@@ -103,14 +103,14 @@ spec('the resolver', (it) => {
     assert.equal(shown(await resolver.resolve(service('half.example'))), ['udp 192.0.2.2 5090']);
   });
 
-  it('knows an answer for 30 s, then without a promise, and the lack of one for 5 s', async () => {
+  it('caches an answer for 30 s and a failure for 5 s, and returns cached results synchronously', async () => {
     const { clock, dns, resolver } = setUp();
     dns.srv['_sip._udp.a.example'] = [server('one')];
     dns.hosts['one'] = ['192.0.2.1'];
     await resolver.resolve(service('a.example'));
     await clock.advance(29_999);
     const known = resolver.resolve(service('a.example'));
-    assert.ok(Array.isArray(known), 'it is a promise');
+    assert.ok(Array.isArray(known), 'a cached answer is returned synchronously');
     await clock.advance(1);
     await resolver.resolve(service('a.example'));
     assert.equal(dns.asked, ['_sip._udp.a.example', 'one', '_sip._udp.a.example', 'one']);
@@ -123,7 +123,7 @@ spec('the resolver', (it) => {
     assert.equal(shown(await resolver.resolve(host('gone'))), ['tcp 192.0.2.3 5070']);
   });
 
-  it('asks once for many who want to know the same', async () => {
+  it('merges concurrent lookups of the same name', async () => {
     const { dns, resolver } = setUp();
     dns.hosts['a.example'] = ['192.0.2.1'];
     const found = await resolveAll(resolver, host('a.example'), host('a.example'), host('a.example'));
@@ -134,7 +134,7 @@ spec('the resolver', (it) => {
     assert.equal(dns.asked, ['a.example']);
   });
 
-  it('waits 3 s at most, however many questions there are, and leaves no timer behind', async () => {
+  it('times out after 3 s in total and leaves no timer', async () => {
     const { clock, dns, resolver } = setUp();
     dns.srv['_sip._udp.a.example'] = [server('slow')];
     dns.hosts['slow'] = 'never';
@@ -146,7 +146,7 @@ spec('the resolver', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('finds what the hosts file knows while DNS is away', async () => {
+  it('resolves from the hosts file while DNS is unavailable', async () => {
     const { clock, dns, resolver } = setUp();
     dns.srv['_sip._udp.a.example'] = 'never';
     dns.hosts['a.example'] = ['192.0.2.1'];
@@ -155,7 +155,7 @@ spec('the resolver', (it) => {
     assert.equal(shown(await found), ['udp 192.0.2.1 5060']);
   });
 
-  it('keeps no more answers and asks no more questions at a time than it may', async () => {
+  it('limits the cache size and the number of concurrent queries', async () => {
     const { clock, dns, resolver } = setUp({ answersMax: 2, openMax: 3 });
     for (const name of ['a', 'b', 'c']) {
       dns.hosts[name] = ['192.0.2.1'];
@@ -173,7 +173,7 @@ spec('the resolver', (it) => {
     assert.not.ok(dns.asked.includes('g'));
   });
 
-  it('tries no more addresses than make sense', async () => {
+  it('limits the number of addresses returned', async () => {
     const { dns, resolver } = setUp({ addressesMax: 3 });
     dns.hosts['a'] = ['1', '2', '3', '4', '5'].map((last) => `192.0.2.${last}`);
     assert.is((await resolver.resolve(host('a'))).length, 3);
@@ -183,7 +183,7 @@ spec('the resolver', (it) => {
   });
 });
 
-spec('the order of servers', (it) => {
+spec('SRV server order', (it) => {
   const firsts = (records: readonly SrvRecord[]): Record<string, number> => {
     const rng = seededRng('order');
     const counts: Record<string, number> = {};
@@ -194,22 +194,22 @@ spec('the order of servers', (it) => {
     return counts;
   };
 
-  it('draws by weight within a priority, and never from a later one', () => {
+  it('selects by weight within the best priority only', () => {
     const counts = firsts([server('one', 1, 10), server('three', 1, 30), server('later', 2, 1000)]);
     assert.is(counts['later'], undefined);
     const share = (counts['three'] ?? 0) / 2000;
     assert.ok(
       share > 0.7 && share < 0.8,
-      `${String(share)} of the draws are for three quarters of the weight`,
+      `the server with 75% of the weight was first in ${String(share)} of the draws`,
     );
   });
 
-  it('tries a server of weight 0 seldom, but tries it', () => {
+  it('occasionally selects a server of weight 0', () => {
     const zero = firsts([server('heavy', 1, 100), server('zero', 1, 0)])['zero'] ?? 0;
     assert.ok(zero > 0 && zero < 100, String(zero));
   });
 
-  it('takes each server once', () => {
+  it('lists each server once', () => {
     const records = [server('a', 1, 5), server('b', 1, 0), server('c', 1, 0), server('d', 0, 0)];
     const names = orderServers(records, seededRng('once')).map(({ name }) => name);
     assert.is(names[0], 'd');

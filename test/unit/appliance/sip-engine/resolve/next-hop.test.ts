@@ -20,8 +20,8 @@ function decide(requestUri: string, routes: readonly string[] = [], outboundProx
   );
 }
 
-spec('the next hop', (it) => {
-  it('is an address at once when the host is one', () => {
+spec('next hop', (it) => {
+  it('is an address if the host is numeric', () => {
     assert.is(decide('sip:a@192.0.2.1'), 'address udp 192.0.2.1 5060');
     assert.is(decide('sip:a@[2001:db8::1]:5080;transport=TCP'), 'address tcp 2001:db8::1 5080');
     assert.is(decide('sip:a@[::ffff:192.0.2.1]'), 'address udp 192.0.2.1 5060');
@@ -29,14 +29,14 @@ spec('the next hop', (it) => {
     assert.is(decide('sip:a@192.0.2.1;transport=tls'), 'address tls 192.0.2.1 5061');
   });
 
-  it('is a host when the port is given, else a service', () => {
+  it('is a host lookup if a port is given, otherwise an SRV lookup', () => {
     assert.is(decide('sip:a@phone.example:5070'), 'host udp phone.example 5070');
     assert.is(decide('sip:phone.example'), 'service udp _sip._udp.phone.example 5060');
     assert.is(decide('sip:phone.example;transport=tcp'), 'service tcp _sip._tcp.phone.example 5060');
     assert.is(decide('sips:phone.example'), 'service tls _sips._tcp.phone.example 5061');
   });
 
-  it('is the maddr rather than the host', () => {
+  it('prefers maddr to the host', () => {
     assert.is(decide('sip:phone.example;maddr=192.0.2.7'), 'address udp 192.0.2.7 5060');
   });
 
@@ -46,18 +46,18 @@ spec('the next hop', (it) => {
     assert.is(decide(uri, [], proxy), 'address udp 192.0.2.9 5060');
   });
 
-  it('is the Request-URI in front of a strict router', () => {
+  it('is the Request-URI if the route belongs to a strict router', () => {
     assert.is(decide('sip:192.0.2.1', ['sip:192.0.2.2']), 'address udp 192.0.2.1 5060');
   });
 
-  it('is secure when the Request-URI is, and by TLS whatever the route says', () => {
+  it('uses TLS if the Request-URI or the route is sips', () => {
     assert.is(decide('sips:a@phone.example', ['sip:192.0.2.1;lr']), 'address tls 192.0.2.1 5061');
     assert.is(decide('sips:192.0.2.1;transport=tcp'), 'address tls 192.0.2.1 5061');
     assert.is(decide('sip:a@phone.example', ['sips:192.0.2.1;lr']), 'address tls 192.0.2.1 5061');
     assert.is(decide('sips:192.0.2.1;transport=udp'), 'no udp');
   });
 
-  it('has no transport that the engine has not', () => {
+  it('reports an unsupported transport', () => {
     assert.is(decide('sip:192.0.2.1;transport=ws'), 'no ws');
     assert.is(decide('sip:192.0.2.1;transport=sctp'), 'no sctp');
   });

@@ -3,8 +3,8 @@ import { DnsResolver } from '../../../../../appliance/sip-engine/resolve/dns-res
 import { nodeDns } from '../../../../../appliance/sip-engine/resolve/node-dns.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec('questions that Node asks', (it) => {
-  it('are answered by the hosts file, too', async (t) => {
+spec('Node.js DNS adapter', (it) => {
+  it('resolves names from the hosts file', async (t) => {
     const resolver = new DnsResolver({ clock: new RealClock(), rng: t.rng, dns: nodeDns() });
     const found = await resolver.resolve({ kind: 'host', protocol: 'udp', host: 'localhost', port: 5070 });
     assert.ok(

@@ -33,7 +33,7 @@ const STATES: Readonly<Record<string, InviteClientState>> = {
   Terminated: { ...CALLING, name: 'Terminated' },
 };
 
-/** What is not listed changes nothing and does nothing. */
+/** Unlisted pairs of state and event cause no change and no effects. */
 const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Calling: {
     '100': 'Proceeding: -A, -B, tell response',
@@ -123,7 +123,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 spec('invite-client-state', (it) => {
-  it('the full matrix of states and events is as written', () => {
+  it('matches the full matrix of states and events', () => {
     const matrix = matrixText(STATES, CLIENT_EVENTS, (state, event) =>
       nextInviteClientState(state, event, SETTINGS),
     );
@@ -132,7 +132,7 @@ spec('invite-client-state', (it) => {
     assert.equal(withoutIdle(matrix), MATRIX);
   });
 
-  it('whatever is told to the user comes last, so that the user meets the new state', () => {
+  it('delivers to the transaction user last, so that it sees the new state', () => {
     for (const state of Object.values(STATES)) {
       for (const event of Object.values(CLIENT_EVENTS)) {
         const { effects } = nextInviteClientState(state, event, SETTINGS);
@@ -141,7 +141,7 @@ spec('invite-client-state', (it) => {
     }
   });
 
-  it('starts by sending, with A over UDP only and C for a proxy only', () => {
+  it('starts by sending the request, with timer A only over UDP and timer C only for a proxy', () => {
     const started = (isReliable: boolean, isProxied: boolean) =>
       effectsText(startInviteClient({ isReliable, isProxied }, SETTINGS).effects);
     assert.is(started(false, false), 'send request, A=500, B=32000');
@@ -149,7 +149,7 @@ spec('invite-client-state', (it) => {
     assert.is(started(false, true), 'send request, A=500, B=32000, C=185000');
   });
 
-  it('goes on after a takeover without sending over UDP, but with the CANCEL that was wanted', () => {
+  it('resumes after a takeover without resending over UDP, but resends a pending CANCEL', () => {
     const resumed = (isReliable: boolean, lastStatus: number, cancel: 'none' | 'wanted' | 'sent') => {
       const { state, effects } = resumeInviteClient(
         { isReliable, isProxied: true, lastStatus, cancel },

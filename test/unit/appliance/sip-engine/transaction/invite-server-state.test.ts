@@ -31,7 +31,7 @@ const STATES: Readonly<Record<string, InviteServerState>> = {
   Terminated: { ...PROCEEDING, name: 'Terminated', hasResponse: true },
 };
 
-/** What is not listed changes nothing and does nothing. */
+/** Unlisted pairs of state and event cause no change and no effects. */
 const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Proceeding: {
     '100': 'Proceeding hasResponse=true: -Trying, send response',
@@ -124,7 +124,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 spec('invite-server-state', (it) => {
-  it('the full matrix of states and events is as written', () => {
+  it('matches the full matrix of states and events', () => {
     const matrix = matrixText(STATES, SERVER_EVENTS, (state, event) =>
       nextInviteServerState(state, event, SETTINGS),
     );
@@ -133,7 +133,7 @@ spec('invite-server-state', (it) => {
     assert.equal(withoutIdle(matrix), MATRIX);
   });
 
-  it('whatever is told to the user comes last, so that the user meets the new state', () => {
+  it('delivers to the transaction user last, so that it sees the new state', () => {
     for (const state of Object.values(STATES)) {
       for (const event of Object.values(SERVER_EVENTS)) {
         const { effects } = nextInviteServerState(state, event, SETTINGS);
@@ -142,14 +142,14 @@ spec('invite-server-state', (it) => {
     }
   });
 
-  it('starts with the user, and with a 100 after 200 ms unless the user sends that itself', () => {
+  it('delivers the request and schedules a 100 after 200 ms unless that is disabled', () => {
     const started = (tryingMs: number | undefined) =>
       effectsText(startInviteServer({ isReliable: false }, { ...SETTINGS, tryingMs }).effects);
     assert.is(started(200), 'Trying=200, tell request');
     assert.is(started(undefined), 'tell request');
   });
 
-  it('goes on after a takeover without sending anything at once', () => {
+  it('resumes after a takeover without sending anything immediately', () => {
     const pending = (hasResponse: boolean) =>
       effectsText(resumeInviteServer({ isReliable: false, hasResponse }, SETTINGS).effects);
     assert.is(pending(false), 'Trying=200');

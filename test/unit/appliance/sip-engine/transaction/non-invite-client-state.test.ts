@@ -26,7 +26,7 @@ const STATES: Readonly<Record<string, NonInviteClientState>> = {
   Terminated: { ...TRYING, name: 'Terminated' },
 };
 
-/** What is not listed changes nothing and does nothing. */
+/** Unlisted pairs of state and event cause no change and no effects. */
 const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Trying: {
     '100': 'Proceeding: tell response',
@@ -78,7 +78,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 spec('non-invite-client-state', (it) => {
-  it('the full matrix of states and events is as written', () => {
+  it('matches the full matrix of states and events', () => {
     const matrix = matrixText(STATES, CLIENT_EVENTS, (state, event) =>
       nextNonInviteClientState(state, event, SETTINGS),
     );
@@ -87,7 +87,7 @@ spec('non-invite-client-state', (it) => {
     assert.equal(withoutIdle(matrix), MATRIX);
   });
 
-  it('whatever is told to the user comes last, so that the user meets the new state', () => {
+  it('delivers to the transaction user last, so that it sees the new state', () => {
     for (const state of Object.values(STATES)) {
       for (const event of Object.values(CLIENT_EVENTS)) {
         const { effects } = nextNonInviteClientState(state, event, SETTINGS);
@@ -96,7 +96,7 @@ spec('non-invite-client-state', (it) => {
     }
   });
 
-  it('starts by sending, with E over UDP only', () => {
+  it('starts by sending the request, with timer E only over UDP', () => {
     const started = (isReliable: boolean) =>
       effectsText(startNonInviteClient({ isReliable }, SETTINGS).effects);
     assert.is(started(false), 'send request, E=500, F=32000');

@@ -20,7 +20,7 @@ const STATES: Readonly<Record<string, NonInviteServerState>> = {
   Terminated: { ...TRYING, name: 'Terminated' },
 };
 
-/** What is not listed changes nothing and does nothing. */
+/** Unlisted pairs of state and event cause no change and no effects. */
 const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Trying: {
     '100': 'Trying: refuse tryingTooEarly',
@@ -83,7 +83,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 spec('non-invite-server-state', (it) => {
-  it('the full matrix of states and events is as written', () => {
+  it('matches the full matrix of states and events', () => {
     const matrix = matrixText(STATES, SERVER_EVENTS, (state, event) =>
       nextNonInviteServerState(state, event, SETTINGS),
     );
@@ -92,7 +92,7 @@ spec('non-invite-server-state', (it) => {
     assert.equal(withoutIdle(matrix), MATRIX);
   });
 
-  it('whatever is told to the user comes last, so that the user meets the new state', () => {
+  it('delivers to the transaction user last, so that it sees the new state', () => {
     for (const state of Object.values(STATES)) {
       for (const event of Object.values(SERVER_EVENTS)) {
         const { effects } = nextNonInviteServerState(state, event, SETTINGS);
@@ -101,7 +101,7 @@ spec('non-invite-server-state', (it) => {
     }
   });
 
-  it('starts with the user, silent for as long as timer E of the client needs to reach T2', () => {
+  it("delivers the request and delays the 100 until the client's timer E reaches T2", () => {
     const { effects } = startNonInviteServer({ isReliable: false }, SETTINGS);
     assert.is(effectsText(effects), 'Trying=3500, GiveUp=32000, tell request');
   });

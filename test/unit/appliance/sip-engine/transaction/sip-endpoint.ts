@@ -1,6 +1,6 @@
 /**
- * A transaction layer on virtual time with messages that are plain data, and a log of all it sends and tells. Two of
- * them can be joined; then what one sends the other receives a moment later.
+ * A transaction layer on virtual time that uses plain objects as messages and logs everything it sends and delivers.
+ * Two endpoints can be joined, so that each receives what the other sends after a short delay.
  */
 import type { FakeClock } from '../../../../../cluster/base/clock.js';
 import type { ClientTransaction } from '../../../../../appliance/sip-engine/transaction/client-transaction.js';
@@ -19,7 +19,7 @@ import type {
 } from '../../../../../appliance/sip-engine/transaction/transaction-port.js';
 
 export interface TestMessage extends KeyFields {
-  /** Of a response. */
+  /** Set for responses only. */
   readonly status?: number;
   readonly note?: string;
 }
@@ -63,7 +63,7 @@ export function response(to: TestMessage, status: number, changes: Partial<TestM
   return { ...to, ...tag, status, ...changes };
 }
 
-/** `INVITE`, or `200 INVITE`. */
+/** Returns a short label for a message, such as `INVITE` or `200 INVITE`. */
 export function nameOf({ method, status }: TestMessage): string {
   return status === undefined ? method : `${String(status)} ${method}`;
 }
@@ -80,16 +80,16 @@ export const ACCESS: MessageAccess<TestMessage> = {
 type Options = Partial<TransactionLayerOptions<TestMessage, TestFlow>>;
 
 export class SipEndpoint {
-  /** `ms what`, such as `500 send INVITE`, `0 told 200 INVITE`. */
+  /** Entries of the form `<ms> <event>`, such as `500 send INVITE` or `0 told 200 INVITE`. */
   readonly log: string[] = [];
   readonly layer: TransactionLayer<TestMessage, TestFlow>;
   readonly clock: FakeClock;
   readonly wheel: TimerWheel;
-  /** What is sent goes there. */
+  /** Receives every message that is sent. */
   onSend: (message: TestMessage, flow: TestFlow) => void = () => undefined;
-  /** Reports this error for everything that is sent, at once. */
+  /** If set, every send fails immediately with this error. */
   sendError: Error | undefined;
-  /** What the user does; each may be replaced by a test. */
+  /** Transaction user callbacks that a test can override. */
   user: Partial<User> = {};
   server: Server | undefined;
 
@@ -103,7 +103,7 @@ export class SipEndpoint {
     this.layer = new TransactionLayer({ ...fixed, onUserError, transactionsMax: 10_000, ...options });
   }
 
-  /** Log lines with `what` in them, without it; all when it is empty. */
+  /** Returns the times of the log entries that end with `what`. */
   times(what: string): number[] {
     return this.log.filter((line) => line.endsWith(` ${what}`)).map((line) => Number(line.split(' ')[0]));
   }
@@ -114,20 +114,20 @@ export class SipEndpoint {
       : this.layer.receiveResponse(message, flow);
   }
 
-  /** Sends a request by a transaction. */
+  /** Sends a request in a new client transaction. */
   start(message: TestMessage, flow = UDP, options: { isProxied?: boolean } = {}): Client {
     const result = this.layer.sendRequest(message, bytesOf(message), flow, options);
     if (result.kind === 'refused') throw new Error(`refused: ${result.why}`);
     return result.transaction;
   }
 
-  /** Sends outside of any transaction, as a dialog sends an ACK and repeats its 2xx. */
+  /** Sends a message outside any transaction, as a dialog does for an ACK or a retransmitted 2xx. */
   sendBare(message: TestMessage, flow = UDP): void {
     this.#note(`send ${nameOf(message)}`);
     this.onSend(message, flow);
   }
 
-  /** Takes the log so far, in one line. */
+  /** Returns the log as one line and clears it. */
   takeLog(): string {
     return this.log.splice(0).join(', ');
   }
@@ -200,7 +200,7 @@ export function respond(
   return server.respond(status, bytesOf(message));
 }
 
-/** Everything that one sends reaches the other after `delayMs`. */
+/** Connects two endpoints with a one-way delay of `delayMs`. */
 export function join(one: SipEndpoint, other: SipEndpoint, delayMs = 10): void {
   const carry = (to: SipEndpoint) => (message: TestMessage, flow: TestFlow) => {
     one.clock.schedule(delayMs, () => void to.receive(message, flow));

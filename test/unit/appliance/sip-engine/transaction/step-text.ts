@@ -1,4 +1,4 @@
-/** Steps of the transaction machines as short text, so that a whole matrix can be read at a glance. */
+/** Formats the steps of the transaction state machines as short text, so that a whole matrix stays readable. */
 import type {
   Step,
   TransactionEffect,
@@ -25,7 +25,7 @@ export function effectsText(effects: readonly TransactionEffect[]): string {
   return effects.map(effectText).join(', ');
 }
 
-/** `Next: effects`; `.` when nothing changes and nothing is done. */
+/** Formats a step as `Next: effects`, or `.` if it has no state change and no effects. */
 export function stepText<State extends { readonly name: string }>(before: State, step: Step<State>): string {
   const effects = effectsText(step.effects);
   const isSame = JSON.stringify(before) === JSON.stringify(step.state);
@@ -36,7 +36,7 @@ export function stepText<State extends { readonly name: string }>(before: State,
   return [[step.state.name, ...changed].join(' '), effects].join(': ');
 }
 
-/** Every state with every event. */
+/** Formats the step for every pair of state and event. */
 export function matrixText<State extends { readonly name: string }, Event>(
   states: Readonly<Record<string, State>>,
   events: Readonly<Record<string, Event>>,
@@ -52,7 +52,7 @@ export function matrixText<State extends { readonly name: string }, Event>(
   );
 }
 
-/** The same, without the pairs in which nothing happens; what is not listed is a `.` and nothing else. */
+/** Removes the pairs in which nothing happens (`.`) from a matrix. */
 export function withoutIdle(
   matrix: Record<string, Record<string, string>>,
 ): Record<string, Record<string, string>> {

@@ -10,7 +10,7 @@ import { assert, assertRejects, spec } from '../../../../support/spec.js';
 interface Bench {
   readonly clock: FakeClock;
   readonly wheel: TimerWheel;
-  /** `name@ms`, in the order they fired. */
+  /** The fired timers as `name@ms`, in order. */
   readonly fired: string[];
   readonly set: (delayMs: number, name?: string, action?: () => void) => WheelTimer;
 }
@@ -23,8 +23,8 @@ function bench(monotonicMs = 0): Bench {
     wheel.schedule(
       delayMs,
       {
-        onTimer: (told) => {
-          fired.push(`${told}@${String(clock.monotonicMs())}`);
+        onTimer: (firedName) => {
+          fired.push(`${firedName}@${String(clock.monotonicMs())}`);
           action();
         },
       },
@@ -34,7 +34,7 @@ function bench(monotonicMs = 0): Bench {
 }
 
 spec('timer-wheel', (it) => {
-  it('fires on the tick when the delay is a whole number of ticks', async () => {
+  it('fires exactly on time when the delay is a whole number of ticks', async () => {
     const { clock, fired, set } = bench();
     set(500, 'A');
     set(10, 'B');
@@ -43,9 +43,9 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['B@10', 'A@500', 'C@32000']);
   });
 
-  it('never fires early and at most one tick late, a long one ten, whatever the delay and the moment', async (t) => {
+  it('never fires early, and is at most one tick late, or ten for a long timer', async (t) => {
     const { clock, wheel } = bench(123.456);
-    /** 1 is as late as it may be. */
+    /** Lateness as a fraction of the allowed maximum. */
     const late: number[] = [];
     for (let round = 0; round < 2000; round += 1) {
       const delayMs = t.rng.fraction() * (round % 10 === 0 ? 200_000 : 3000);
@@ -62,7 +62,7 @@ spec('timer-wheel', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('fires long ones together', async () => {
+  it('coalesces long timers', async () => {
     const { clock, fired, set } = bench();
     set(32_000, 'a');
     await clock.advance(20);
@@ -75,7 +75,7 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['a@32000', 'b@32100', 'c@32100']);
   });
 
-  it('fires what is due in one tick in the order it was set', async () => {
+  it('fires the timers of one tick in scheduling order', async () => {
     const { clock, fired, set } = bench();
     for (const name of ['a', 'b', 'c']) set(20, name);
     set(15, 'd');
@@ -83,7 +83,7 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['a@20', 'b@20', 'c@20', 'd@20']);
   });
 
-  it('keeps one timer of the clock, and none when nothing is pending', async () => {
+  it('uses one clock timer, and none when nothing is pending', async () => {
     const { clock, set } = bench();
     assert.is(clock.pendingTimers, 0);
     const timers = [700, 300, 90_000, 500].map((delayMs) => set(delayMs));
@@ -95,7 +95,7 @@ spec('timer-wheel', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('wakes only when something is due, even for a timer many turns away', async () => {
+  it('wakes only when a timer is due, even many revolutions ahead', async () => {
     const { clock, fired, set } = bench();
     let wakes = 0;
     const schedule = clock.schedule.bind(clock);
@@ -110,9 +110,9 @@ spec('timer-wheel', (it) => {
     assert.is(wakes, 2);
   });
 
-  it('passes over a timer of a later turn in the same slot', async () => {
+  it('skips a timer in the same slot that belongs to a later revolution', async () => {
     const { clock, fired, set } = bench();
-    // Five of them, at which long timers fire as well.
+    // Five revolutions, so that the delay also falls on the coarser ticks of long timers.
     const turnsMs = 5 * 4096 * TICK_MS;
     set(100 + turnsMs, 'later turn');
     set(100, 'this turn');
@@ -126,7 +126,7 @@ spec('timer-wheel', (it) => {
     ]);
   });
 
-  it('does not fire what was cancelled, twice or too late without effect', async () => {
+  it('does not fire a cancelled timer and ignores a repeated or late cancel', async () => {
     const { clock, wheel, fired, set } = bench();
     const timers = ['a', 'b', 'c'].map((name) => set(100, name));
     timers[1]!.cancel();
@@ -138,7 +138,7 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['a@100', 'c@100']);
   });
 
-  it('does not fire what another action of the same tick cancelled', async () => {
+  it('does not fire a timer cancelled by another action in the same tick', async () => {
     const { clock, fired, set } = bench();
     const victims: WheelTimer[] = [];
     set(100, 'killer', () => victims.forEach((victim) => victim.cancel()));
@@ -148,7 +148,7 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['killer@100', 'bystander@100']);
   });
 
-  it('fires what an action sets anew, at the earliest on the next tick', async () => {
+  it('fires a timer set by an action on the next tick at the earliest', async () => {
     const { clock, fired, set } = bench();
     const again = (): void => {
       if (fired.length < 3) set(0, 'again', again);
@@ -158,7 +158,7 @@ spec('timer-wheel', (it) => {
     assert.equal(fired, ['first@10', 'again@20', 'again@30']);
   });
 
-  it('tells the remaining time until it fires', async () => {
+  it('reports the remaining time', async () => {
     const { clock, set } = bench();
     const timer = set(32_000);
     assert.is(timer.remainingMs(), 32_000);
@@ -171,11 +171,11 @@ spec('timer-wheel', (it) => {
     assert.is(cancelled.remainingMs(), undefined);
   });
 
-  it('fires everything in order when the clock has jumped ahead', async () => {
+  it('fires overdue timers in order after the clock jumps ahead', async () => {
     const { clock, wheel, fired, set } = bench();
     const turnMs = 4096 * TICK_MS;
     set(100, 'opener', () => {
-      // As if the process had stood still: the clock shows a later time when the next timer is looked for.
+      // Simulate a stalled process: the clock has jumped by the time the wheel looks for the next timer.
       clock.monotonicMs = () => 500_000;
     });
     set(200 + turnMs, 'd');
@@ -192,7 +192,7 @@ spec('timer-wheel', (it) => {
     assert.is(wheel.size, 1);
   });
 
-  it('loses no timer when an action throws, and throws that error on', async () => {
+  it("rethrows an action's error without losing other timers", async () => {
     const { clock, wheel, fired, set } = bench();
     set(100, 'bad', () => {
       throw new Error('broken');
@@ -206,7 +206,7 @@ spec('timer-wheel', (it) => {
     assert.is(fired.at(-1), 'later@200');
   });
 
-  it('throws several errors together', async () => {
+  it('combines several errors in an AggregateError', async () => {
     const { clock, set } = bench();
     for (const name of ['one', 'two']) {
       set(100, name, () => {
@@ -216,7 +216,7 @@ spec('timer-wheel', (it) => {
     await assertRejects(clock.advance(100), (error) => (error as AggregateError).errors.length === 2);
   });
 
-  it('is not held up by fractions of milliseconds', async () => {
+  it('handles fractional milliseconds', async () => {
     const { clock, fired, set } = bench(0.1);
     await clock.advance(0.7);
     set(9.3, 'odd');
@@ -224,13 +224,13 @@ spec('timer-wheel', (it) => {
     assert.is(fired.length, 1);
   });
 
-  it('refuses a delay that is no number or has no end', () => {
+  it('rejects a NaN or infinite delay', () => {
     const { set } = bench();
     assert.throws(() => set(Number.NaN), RangeError);
     assert.throws(() => set(Infinity), RangeError);
   });
 
-  it('sets and stops a hundred thousand timers in a moment', () => {
+  it('schedules and cancels 100,000 timers quickly', () => {
     const { wheel } = bench();
     const target = { onTimer: () => undefined };
     const startedMs = cpuTimeMs();

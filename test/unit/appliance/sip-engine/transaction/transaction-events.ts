@@ -1,4 +1,4 @@
-/** Every event a transaction machine can be told, by a name for the matrix. */
+/** Every event of the transaction state machines, keyed by its name in the matrix. */
 import type {
   ClientEvent,
   ServerEvent,

@@ -26,13 +26,13 @@ const INVITE: KeyFields = {
 const OLD: KeyFields = { ...INVITE, branch: undefined, topVia: 'SIP/2.0/UDP old.example' };
 
 spec('transaction-key', (it) => {
-  it('of a request is branch, sent-by with its port, and method', () => {
+  it('builds the server key from branch, sent-by and method', () => {
     assert.is(serverKey(INVITE), 'z9hG4bK776a|phone.example:5060|INVITE');
     assert.is(serverKey({ ...INVITE, sentByPort: 5060 }), serverKey(INVITE));
     assert.is(serverKey({ ...INVITE, sentByHost: 'PHONE.EXAMPLE' }), serverKey(INVITE));
   });
 
-  it('fills in the port that the transport means', () => {
+  it("uses the transport's default port", () => {
     const port = (transport: string) => /:(\d+)\|/.exec(serverKey({ ...INVITE, transport }))?.[1];
     assert.equal(['UDP', 'tcp', 'TLS', 'tls', 'WS', 'WSS', 'SCTP', 'constructor'].map(port), [
       '5060',
@@ -58,7 +58,7 @@ spec('transaction-key', (it) => {
     assert.is(new Set(keys).size, keys.length);
   });
 
-  it('does not look at anything else when the branch is unique', () => {
+  it('ignores all other fields when the branch has the magic cookie', () => {
     const other = {
       callId: 'c2',
       cseqNumber: 8,
@@ -70,7 +70,7 @@ spec('transaction-key', (it) => {
     assert.is(serverKey({ ...INVITE, ...other }), serverKey(INVITE));
   });
 
-  it('finds the INVITE of an ACK and of a CANCEL, which has a transaction of its own', () => {
+  it('matches an ACK and a CANCEL to their INVITE, and gives the CANCEL its own key', () => {
     const ack: KeyFields = { ...INVITE, method: 'ACK', toTag: 't1' };
     assert.equal(acknowledgedKeys(ack), [serverKey(INVITE)]);
     const cancel: KeyFields = { ...INVITE, method: 'CANCEL' };
@@ -78,14 +78,14 @@ spec('transaction-key', (it) => {
     assert.is.not(serverKey(cancel), serverKey(INVITE));
   });
 
-  it('is that of RFC 2543 when the branch has no cookie, or nothing but the cookie', () => {
+  it('falls back to the RFC 2543 key if the branch lacks the cookie or is only the cookie', () => {
     assert.is(serverKey(OLD), '|sip:bob@example.com||f1|c1|7|SIP/2.0/UDP old.example|INVITE');
     for (const branch of ['1', '', 'z9hG4bK', 'Z9HG4BK776a']) {
       assert.is(serverKey({ ...OLD, branch }), serverKey(OLD), branch);
     }
   });
 
-  it('of RFC 2543 differs by each of its parts', () => {
+  it('distinguishes RFC 2543 keys by each component', () => {
     const others: Partial<KeyFields>[] = [
       { requestUri: 'sip:carol@example.com' },
       { toTag: 't1' },
@@ -99,19 +99,19 @@ spec('transaction-key', (it) => {
     assert.is(new Set(keys).size, keys.length);
   });
 
-  it('of an old ACK is looked for with its To tag and without', () => {
+  it('looks up a legacy ACK with and without its To tag', () => {
     const ack: KeyFields = { ...OLD, method: 'ACK', toTag: 't1' };
     assert.equal(acknowledgedKeys(ack), [serverKey({ ...OLD, toTag: 't1' }), serverKey(OLD)]);
     assert.equal(acknowledgedKeys({ ...ack, toTag: undefined }), [serverKey(OLD)]);
   });
 
-  it('of a response is branch and the method of its CSeq', () => {
+  it('builds the client key from branch and CSeq method', () => {
     assert.is(clientKey(INVITE), 'z9hG4bK776a|INVITE');
     assert.is(clientCancelKey(clientKey(INVITE)), clientKey({ ...INVITE, method: 'CANCEL' }));
     assert.is(clientKey({ ...INVITE, branch: undefined }), '|INVITE');
   });
 
-  it('is shared by copies of a request that came by different ways', () => {
+  it('gives copies of a request that arrive by different paths the same merge key', () => {
     const copy: KeyFields = {
       ...INVITE,
       branch: 'z9hG4bKother',
@@ -123,22 +123,22 @@ spec('transaction-key', (it) => {
     assert.is.not(mergeKey({ ...copy, cseqNumber: 8 }), mergeKey(INVITE));
   });
 
-  it('has no merged form inside a dialog, of an ACK or of a CANCEL', () => {
+  it('has no merge key for an in-dialog request, an ACK or a CANCEL', () => {
     for (const other of [{ toTag: 't1' }, { method: 'ACK' }, { method: 'CANCEL' }]) {
       assert.is(mergeKey({ ...INVITE, ...other }), undefined);
     }
   });
 });
 
-spec('branches', (it) => {
-  it('carry the cookie, the address they were made for and 80 random bits', (t) => {
+spec('branch IDs', (it) => {
+  it('contain the magic cookie, the address ID and 80 random bits', (t) => {
     const nextBranch = createBranchSource({ addressId: 'vipA', rng: t.rng });
     assert.match(nextBranch(), /^z9hG4bKvipA-[0-9a-f]{20}$/);
     const branches = new Set(Array.from({ length: 10_000 }, nextBranch));
     assert.is(branches.size, 10_000);
   });
 
-  it('tell the address they were made for', (t) => {
+  it('reveal the address ID for which they were generated', (t) => {
     const nextBranch = createBranchSource({ addressId: 'B7', rng: t.rng });
     assert.is(findBranchAddress(nextBranch()), 'B7');
     for (const foreign of [
@@ -152,7 +152,7 @@ spec('branches', (it) => {
     }
   });
 
-  it('are not made for an id that could not stand in a Via', () => {
+  it('cannot be generated for an address ID that is invalid in a Via', () => {
     for (const addressId of ['', 'a b', 'a;b', 'x'.repeat(17)]) {
       assert.throws(() => createBranchSource({ addressId, rng: seededRng('1') }), RangeError);
     }

@@ -1,4 +1,4 @@
-/** The schedule of every timer, through the layer, to the millisecond (RFC 3261 table 4, RFC 6026, RFC 4320). */
+/** Tests the exact schedule of every timer through the transaction layer (RFC 3261 table 4, RFC 6026, RFC 4320). */
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { request, respond, response, SipEndpoint, TCP, UDP, type TestFlow } from './sip-endpoint.js';
@@ -10,7 +10,7 @@ function endpoint(): SipEndpoint {
 const INVITE = request('INVITE');
 const BYE = request('BYE', { toTag: 't1' });
 
-/** A server transaction that was finally answered after `afterMs`. */
+/** Sets up a server transaction that sent its final response after `afterMs`. */
 async function answered(method: string, status: number, flow: TestFlow, afterMs = 0): Promise<SipEndpoint> {
   const callee = endpoint();
   const message = request(method);
@@ -27,7 +27,7 @@ function assertNothingLeft(end: SipEndpoint): void {
 }
 
 spec('transaction timers', (it) => {
-  it('A doubles without end and B gives up after 32 s', async () => {
+  it('timer A doubles without a cap and timer B fires after 32 s', async () => {
     const caller = endpoint();
     caller.start(INVITE);
     await caller.clock.advance(100_000);
@@ -37,7 +37,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(caller);
   });
 
-  it('A does not run over TCP, B does', async () => {
+  it('timer B runs over TCP but timer A does not', async () => {
     const caller = endpoint();
     caller.start(INVITE, TCP);
     await caller.clock.advance(100_000);
@@ -45,7 +45,7 @@ spec('transaction timers', (it) => {
     assert.equal(caller.times('timeout'), [32_000]);
   });
 
-  it('A and B stop with the first provisional response', async () => {
+  it('timers A and B stop on the first provisional response', async () => {
     const caller = endpoint();
     caller.start(INVITE);
     await caller.clock.advance(600);
@@ -56,7 +56,7 @@ spec('transaction timers', (it) => {
     assert.is(caller.wheel.size, 0);
   });
 
-  it('D keeps a refusal over UDP for 32 s to acknowledge it again, and is nothing over TCP', async () => {
+  it('timer D acknowledges a retransmitted rejection for 32 s over UDP and is zero over TCP', async () => {
     const caller = endpoint();
     caller.start(INVITE);
     caller.receive(response(INVITE, 486));
@@ -73,7 +73,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(other);
   });
 
-  it('M lets every 2xx of an INVITE through for 32 s, over TCP as well', async () => {
+  it('timer M passes on every 2xx to an INVITE for 32 s, over TCP as well', async () => {
     for (const flow of [UDP, TCP]) {
       const caller = endpoint();
       caller.start(INVITE, flow);
@@ -88,7 +88,7 @@ spec('transaction timers', (it) => {
     }
   });
 
-  it('C cancels an INVITE of a proxy that rings too long; 101-199 start it anew, 100 does not', async () => {
+  it('timer C cancels a proxied INVITE that rings too long, and restarts on 101-199 but not on 100', async () => {
     const caller = endpoint();
     caller.start(INVITE, UDP, { isProxied: true });
     caller.receive(response(INVITE, 100));
@@ -105,7 +105,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(caller);
   });
 
-  it('E doubles up to T2 and F gives up after 32 s', async () => {
+  it('timer E doubles up to T2 and timer F fires after 32 s', async () => {
     const caller = endpoint();
     caller.start(BYE);
     await caller.clock.advance(100_000);
@@ -115,7 +115,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(caller);
   });
 
-  it('E runs every T2 once there was a provisional response, and F is not put off by it', async () => {
+  it('timer E runs at T2 after a provisional response, which does not extend timer F', async () => {
     const caller = endpoint();
     caller.start(BYE);
     await caller.clock.advance(600);
@@ -126,7 +126,7 @@ spec('transaction timers', (it) => {
     assert.equal(caller.times('timeout'), [32_000]);
   });
 
-  it('K keeps an answer out for T4 over UDP, and is nothing over TCP', async () => {
+  it('timer K absorbs retransmitted responses for T4 over UDP and is zero over TCP', async () => {
     const caller = endpoint();
     caller.start(BYE);
     caller.receive(response(BYE, 200));
@@ -142,7 +142,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(other);
   });
 
-  it('G doubles up to T2 and H gives up after 32 s', async () => {
+  it('timer G doubles up to T2 and timer H fires after 32 s', async () => {
     const callee = await answered('INVITE', 486, UDP);
     await callee.clock.advance(100_000);
     const expected = [0, 500, 1500, 3500, 7500, 11_500, 15_500, 19_500, 23_500, 27_500, 31_500];
@@ -151,14 +151,14 @@ spec('transaction timers', (it) => {
     assertNothingLeft(callee);
   });
 
-  it('G does not run over TCP, H does', async () => {
+  it('timer H runs over TCP but timer G does not', async () => {
     const callee = await answered('INVITE', 486, TCP);
     await callee.clock.advance(100_000);
     assert.equal(callee.times('send 486 INVITE'), [0]);
     assert.equal(callee.times('timeout'), [32_000]);
   });
 
-  it('I keeps further ACKs out for T4 over UDP, and is nothing over TCP', async () => {
+  it('timer I absorbs further ACKs for T4 over UDP and is zero over TCP', async () => {
     const ack = request('ACK', { toTag: 't1' });
     const callee = await answered('INVITE', 486, UDP);
     callee.receive(ack);
@@ -173,7 +173,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(other);
   });
 
-  it('J answers a request that comes again for 32 s over UDP, and is nothing over TCP', async () => {
+  it('timer J answers retransmitted requests for 32 s over UDP and is zero over TCP', async () => {
     const message = request('OPTIONS');
     const callee = await answered('OPTIONS', 200, UDP, 1000);
     await callee.clock.advance(31_990);
@@ -186,7 +186,7 @@ spec('transaction timers', (it) => {
     assertNothingLeft(other);
   });
 
-  it('L keeps an answered INVITE from ringing again for 32 s, over TCP as well', async () => {
+  it('timer L absorbs retransmissions of an answered INVITE for 32 s, over TCP as well', async () => {
     for (const flow of [UDP, TCP]) {
       const callee = await answered('INVITE', 200, flow);
       await callee.clock.advance(31_990);
@@ -199,7 +199,7 @@ spec('transaction timers', (it) => {
     }
   });
 
-  it('sends a 100 by itself after 200 ms, unless the user has answered', async () => {
+  it('sends a 100 after 200 ms unless the transaction user has responded', async () => {
     const slow = endpoint();
     slow.receive(INVITE);
     await slow.clock.advance(10_000);
@@ -213,7 +213,7 @@ spec('transaction timers', (it) => {
     assert.equal(quick.times('send 180 INVITE'), [190]);
   });
 
-  it('leaves the 100 to a user that wants it so', async () => {
+  it('leaves the 100 to the transaction user if tryingMs is unset', async () => {
     const callee = new SipEndpoint(new FakeClock(), { settings: { tryingMs: undefined } });
     callee.receive(INVITE);
     await callee.clock.advance(500);
@@ -224,7 +224,7 @@ spec('transaction timers', (it) => {
     assert.equal(callee.times('send 100 INVITE'), [500, 500]);
   });
 
-  it('answers anything but INVITE with 100 only when timer E of the client has reached T2', async () => {
+  it("sends a 100 to a non-INVITE request only once the client's timer E has reached T2", async () => {
     const callee = endpoint();
     const message = request('REGISTER');
     callee.receive(message);
@@ -236,7 +236,7 @@ spec('transaction timers', (it) => {
     assert.is(respond(callee.server!, message, 200), 'sent');
   });
 
-  it('ends a request that nobody answers when its client has given up', async () => {
+  it('ends an unanswered non-INVITE transaction when its client would have timed out', async () => {
     const callee = endpoint();
     const message = request('INFO');
     callee.receive(message);

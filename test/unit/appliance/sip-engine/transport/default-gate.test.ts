@@ -2,15 +2,15 @@ import { FixedGate, InterfaceGate } from '../../../../../appliance/sip-engine/tr
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec('the gates of service addresses', (it) => {
-  it('an address is owned while an interface has it, seen within 20 ms', async () => {
+spec('address ownership gates', (it) => {
+  it('detects the removal of an address from the interfaces within 20 ms', async () => {
     const clock = new FakeClock();
     const addresses = new Set(['192.0.2.10']);
-    let looks = 0;
+    let reads = 0;
     const gate = new InterfaceGate({
       clock,
       readAddresses: () => {
-        looks += 1;
+        reads += 1;
         return new Set(addresses);
       },
     });
@@ -18,12 +18,12 @@ spec('the gates of service addresses', (it) => {
     assert.is(gate.isOwned('192.0.2.11'), false);
     addresses.delete('192.0.2.10');
     assert.is(gate.isOwned('192.0.2.10'), true);
-    assert.is(looks, 1);
+    assert.is(reads, 1);
     await clock.advance(20);
     assert.is(gate.isOwned('192.0.2.10'), false);
   });
 
-  it('an address that comes is owned at once: who has connected to it would be refused', async () => {
+  it('detects a new address immediately, so that its first connections are not rejected', async () => {
     const clock = new FakeClock();
     const addresses = new Set<string>();
     const gate = new InterfaceGate({ clock, readAddresses: () => new Set(addresses) });
@@ -33,7 +33,7 @@ spec('the gates of service addresses', (it) => {
     assert.is(gate.isOwned('192.0.2.10'), true);
   });
 
-  it('loopback and wildcards are always owned', () => {
+  it('always owns loopback and wildcard addresses', () => {
     const gate = new InterfaceGate({ clock: new FakeClock(), readAddresses: () => new Set() });
     for (const address of ['127.0.0.1', '127.8.9.10', '::1', '0.0.0.0', '::']) {
       assert.is(gate.isOwned(address), true, address);
@@ -42,11 +42,11 @@ spec('the gates of service addresses', (it) => {
     assert.is(gate.isOwned('2001:db8::1'), false);
   });
 
-  it('the machine itself is asked by default', () => {
+  it("reads the host's interfaces by default", () => {
     assert.is(new InterfaceGate({ clock: new FakeClock() }).isOwned('192.0.2.77'), false);
   });
 
-  it('a fixed gate knows what it was told', () => {
+  it('FixedGate follows own() and release()', () => {
     const gate = new FixedGate(['192.0.2.10']);
     gate.own('192.0.2.11');
     gate.release('192.0.2.10');

@@ -15,8 +15,8 @@ function admission(limits: Partial<ConstructorParameters<typeof HandshakeAdmissi
   return { clock, admission: one, begun, enter: (name) => one.enter(() => begun.push(name)) };
 }
 
-spec('the admission of handshakes', (it) => {
-  it('so many run at once, the next begins when one is over', () => {
+spec('HandshakeAdmission', (it) => {
+  it('limits concurrent handshakes and starts the next when one ends', () => {
     const { begun, enter, admission: one } = admission({ handshakesMax: 2 });
     const [a] = ['a', 'b', 'c', 'd'].map(enter);
     assert.equal(begun, ['a', 'b']);
@@ -26,7 +26,7 @@ spec('the admission of handshakes', (it) => {
     assert.is(one.size, 3);
   });
 
-  it('so many begin per second', async () => {
+  it('limits the number of handshakes started per second', async () => {
     const { begun, enter, clock } = admission({ handshakesPerSecond: 10 });
     for (const name of ['a', 'b', 'c']) enter(name);
     assert.equal(begun, ['a']);
@@ -37,7 +37,7 @@ spec('the admission of handshakes', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('so many may wait, and who leaves while waiting never begins', async () => {
+  it('limits the queue and skips a handshake that leaves it', async () => {
     const {
       begun,
       enter,
@@ -53,7 +53,7 @@ spec('the admission of handshakes', (it) => {
     assert.is(one.size, 3);
   });
 
-  it('nothing begins after the end', async () => {
+  it('starts no handshake after close()', async () => {
     const { begun, enter, clock, admission: one } = admission({ handshakesPerSecond: 10 });
     for (const name of ['a', 'b']) enter(name);
     one.close();

@@ -15,8 +15,8 @@ function guardWith(changes: Partial<GuardLimits> = {}): { clock: FakeClock; guar
   return { clock, guard: new SourceGuard(clock, { ...TRANSPORT_LIMITS, ...changes }) };
 }
 
-spec('the guard of the sources', (it) => {
-  it('what cannot be a message is dropped before anything is remembered', () => {
+spec('SourceGuard', (it) => {
+  it('drops non-SIP datagrams without tracking their source', () => {
     const { guard } = guardWith();
     for (const text of ['\r\n\r\n', '\0\0\0\0', '', '\r\n']) {
       assert.is(findDatagramFault(Buffer.from(text)), 'keepAlive', JSON.stringify(text));
@@ -33,7 +33,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.trackedSources, 0);
   });
 
-  it('a source has a burst and then its rate, whatever others do', async () => {
+  it('limits each source independently to a burst and a rate', async () => {
     const { clock, guard } = guardWith({ messagesPerSecond: 10, messageBurst: 3 });
     const tries = (source: string, count: number): number =>
       Array.from({ length: count }, () => guard.refuseDatagram(source, SIP)).filter(
@@ -44,11 +44,11 @@ spec('the guard of the sources', (it) => {
     await clock.advance(200);
     assert.is(tries('192.0.2.1', 10), 2);
     await clock.advance(60_000);
-    assert.is(tries('192.0.2.1', 10), 3, 'no more than the burst is saved up');
+    assert.is(tries('192.0.2.1', 10), 3, 'unused capacity is capped at the burst');
     assert.is(guard.refuseDatagram('192.0.2.1', SIP), 'tooFast');
   });
 
-  it('a stream that is too fast is read later', async () => {
+  it('delays reading from a stream that exceeds the rate', async () => {
     const { clock, guard } = guardWith({ messagesPerSecond: 10, messageBurst: 3 });
     assert.is(guard.spendOnStream('192.0.2.1', 3), 0);
     assert.is(guard.spendOnStream('192.0.2.1', 5), 500);
@@ -57,7 +57,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.spendOnStream('192.0.2.1', 1), 0);
   });
 
-  it('trusted sources have no limits', () => {
+  it('exempts trusted sources from all limits', () => {
     const limits = { messagesPerSecond: 1, messageBurst: 1, connectionsPerSourceMax: 1, penaltyPointsMax: 1 };
     const { guard } = guardWith({ ...limits, trustedSources: ['192.0.2.1', '198.51.100.0/24'] });
     for (const source of ['192.0.2.1', '198.51.100.77']) {
@@ -72,7 +72,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.refuseDatagram('198.51.101.1', SIP), 'tooFast');
   });
 
-  it('connections are counted by source', () => {
+  it('limits connections per source', () => {
     const { guard } = guardWith({ connectionsPerSourceMax: 2 });
     assert.is(guard.refuseConnection('192.0.2.1'), undefined);
     assert.is(guard.refuseConnection('192.0.2.1'), undefined);
@@ -83,7 +83,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.refuseConnection('192.0.2.1'), 'tooManyOfSource');
   });
 
-  it('one failure silences nobody, many within a minute do, for a minute', async () => {
+  it('blocks a source for a minute only after many failures within a minute', async () => {
     const { clock, guard } = guardWith({ penaltyPointsMax: 5, penaltyMs: 60_000 });
     const fail = (count: number): void => {
       for (let one = 0; one < count; one += 1) guard.penalise('192.0.2.1');
@@ -92,7 +92,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.isPenalised('192.0.2.1'), false);
     await clock.advance(60_000);
     fail(4);
-    assert.is(guard.isPenalised('192.0.2.1'), false, 'the first four have faded');
+    assert.is(guard.isPenalised('192.0.2.1'), false, 'the first four failures have expired');
     fail(1);
     assert.is(guard.refuseDatagram('192.0.2.1', SIP), 'penalised');
     assert.is(guard.refuseConnection('192.0.2.1'), 'penalised');
@@ -103,7 +103,7 @@ spec('the guard of the sources', (it) => {
     assert.is(guard.isPenalised('192.0.2.1'), false);
   });
 
-  it('wrong passwords silence nobody behind an address where somebody has proved who he is', async () => {
+  it('does not block an address for wrong passwords after a successful authentication from it', async () => {
     const { clock, guard } = guardWith({ penaltyPointsMax: 5, messagesPerSecond: 1, messageBurst: 3 });
     const fail = (): void => {
       for (let one = 0; one < 20; one += 1) guard.penalise('192.0.2.1');
@@ -114,13 +114,13 @@ spec('the guard of the sources', (it) => {
     fail();
     assert.is(guard.isPenalised('192.0.2.1'), false);
     for (let one = 0; one < 3; one += 1) guard.refuseDatagram('192.0.2.1', SIP);
-    assert.is(guard.refuseDatagram('192.0.2.1', SIP), 'tooFast', 'floods are held off all the same');
+    assert.is(guard.refuseDatagram('192.0.2.1', SIP), 'tooFast', 'the rate limit still applies');
     await clock.advance(600_000);
     fail();
-    assert.is(guard.isPenalised('192.0.2.1'), true, 'nobody has proved anything for long');
+    assert.is(guard.isPenalised('192.0.2.1'), true, 'the successful authentication has expired');
   });
 
-  it('many addresses fill no memory, and silence nobody', () => {
+  it('bounds memory with many sources and blocks none of them', () => {
     const { guard } = guardWith({ trackedSourcesMax: 100 });
     for (let count = 0; count < 1000; count += 1) {
       assert.is(guard.refuseDatagram(`2001:db8::${count.toString(16)}`, SIP), undefined);
@@ -130,7 +130,7 @@ spec('the guard of the sources', (it) => {
     }
   });
 
-  it('who keeps talking is not forgotten among many others', () => {
+  it('keeps tracking an active source among many others', () => {
     const { guard } = guardWith({ trackedSourcesMax: 100, messagesPerSecond: 1, messageBurst: 30 });
     let taken = 0;
     for (let count = 0; count < 1000; count += 1) {

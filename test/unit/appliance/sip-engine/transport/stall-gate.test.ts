@@ -1,43 +1,43 @@
 import { FixedGate } from '../../../../../appliance/sip-engine/transport/default-gate.js';
-import { StandstillGate } from '../../../../../appliance/sip-engine/transport/stall-gate.js';
+import { StallGate } from '../../../../../appliance/sip-engine/transport/stall-gate.js';
 import { FakeClock, type Clock } from '../../../../../cluster/base/clock.js';
 import { assert, spec, type TestContext } from '../../../../support/spec.js';
 
 const [OURS, THEIRS] = ['192.0.2.11', '192.0.2.12'];
 
-/** A process that can stand still: time passes, and no timer fires. */
+/** Simulates a process that can stall: time passes, but no timer fires. */
 class Process {
   readonly fake = new FakeClock();
-  readonly gate: StandstillGate;
+  readonly gate: StallGate;
   lost: () => Promise<ReadonlySet<string>> = () => Promise.resolve(new Set());
-  #stillMs = 0;
+  #stalledMs = 0;
 
   constructor(t: TestContext) {
     const { fake } = this;
     const clock: Clock = {
-      monotonicMs: () => fake.monotonicMs() + this.#stillMs,
-      wallMs: () => fake.wallMs() + this.#stillMs,
+      monotonicMs: () => fake.monotonicMs() + this.#stalledMs,
+      wallMs: () => fake.wallMs() + this.#stalledMs,
       schedule: (delayMs, action) => fake.schedule(delayMs, action),
       sleep: (delayMs, signal) => fake.sleep(delayMs, signal),
     };
-    this.gate = new StandstillGate({ gate: new FixedGate([OURS]), findLost: () => this.lost(), clock });
+    this.gate = new StallGate({ gate: new FixedGate([OURS]), findLost: () => this.lost(), clock });
     t.defer(() => {
       this.gate.stop();
     });
   }
 
-  standStill(forMs: number): void {
-    this.#stillMs += forMs;
+  stall(forMs: number): void {
+    this.#stalledMs += forMs;
   }
 }
 
-spec('who has stood still', (it) => {
-  it('looks who has the addresses before he speaks for one, and says nothing for one that is lost', async (t) => {
+spec('address ownership after a process stall', (it) => {
+  it('rechecks ownership after a stall and stops using an address that was lost', async (t) => {
     const process = new Process(t);
     await process.fake.advance(500);
     assert.is(process.gate.doubt(), undefined);
     process.lost = () => Promise.resolve(new Set([OURS]));
-    process.standStill(61);
+    process.stall(61);
     const doubt = process.gate.doubt();
     assert.ok(doubt);
     await doubt;
@@ -45,32 +45,32 @@ spec('who has stood still', (it) => {
     assert.equal([process.gate.isOwned(OURS), process.gate.isOwned(THEIRS)], [false, false]);
   });
 
-  it('has it back when the partner does not hold it any more', async (t) => {
+  it('regains the address when the partner no longer holds it', async (t) => {
     const process = new Process(t);
     process.lost = () => Promise.resolve(new Set([OURS]));
-    process.standStill(500);
+    process.stall(500);
     await process.gate.doubt();
     process.lost = () => Promise.resolve(new Set());
     await process.fake.advance(20);
     assert.is(process.gate.isOwned(OURS), true);
   });
 
-  it('notices it by a timer when nobody speaks', async (t) => {
+  it('detects the stall by timer when there is no traffic', async (t) => {
     const process = new Process(t);
     process.lost = () => Promise.resolve(new Set([OURS]));
-    process.standStill(200);
+    process.stall(200);
     await process.fake.advance(20);
     assert.is(process.gate.isOwned(OURS), false);
   });
 
-  it('goes on with what he had when nobody can tell him', async (t) => {
+  it('keeps its addresses if the ownership check times out or fails', async (t) => {
     const process = new Process(t);
     for (const answer of [
       () => new Promise<never>(() => undefined),
       () => Promise.reject(new Error('away')),
     ]) {
       process.lost = answer;
-      process.standStill(500);
+      process.stall(500);
       const doubt = process.gate.doubt();
       await process.fake.advance(100);
       await doubt;
@@ -78,9 +78,9 @@ spec('who has stood still', (it) => {
     }
   });
 
-  it('a pause below three lost adverts is none', (t) => {
+  it('ignores a pause no longer than three VRRP advertisement intervals', (t) => {
     const process = new Process(t);
-    process.standStill(60);
+    process.stall(60);
     assert.is(process.gate.doubt(), undefined);
   });
 });

@@ -1,4 +1,4 @@
-/** A peer over TCP or TLS that remembers what it hears. */
+/** A TCP or TLS peer that records what it receives. */
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import type { TestContext } from '../../../../support/spec.js';
@@ -22,17 +22,17 @@ export class StreamClient<S extends Socket = Socket> {
     });
   }
 
-  say(text: string): void {
+  send(text: string): void {
     this.socket.write(text, 'latin1');
   }
 
-  async hears(text: string): Promise<void> {
-    await waitFor(`the peer to hear ${JSON.stringify(text)}`, () => this.heard.includes(text), {
+  async waitForText(text: string): Promise<void> {
+    await waitFor(`the peer to receive ${JSON.stringify(text)}`, () => this.heard.includes(text), {
       intervalMs: 2,
     });
   }
 
-  async closes(): Promise<void> {
+  async waitForClose(): Promise<void> {
     await waitFor('the connection to be closed', () => this.isClosed, { intervalMs: 2 });
   }
 }
@@ -41,7 +41,7 @@ export function tcpClient(t: TestContext, port: number, host = LOCALHOST): Strea
   return new StreamClient(t, connect({ port, host, localAddress: LOCALHOST }));
 }
 
-/** Once the handshake is over, with the first session ticket. */
+/** Connects over TLS and resolves when the handshake has completed. */
 export async function tlsClient(
   t: TestContext,
   port: number,
@@ -55,7 +55,7 @@ export async function tlsClient(
   return client;
 }
 
-/** A listening peer; `accepted` grows. */
+/** Starts a listening peer that appends each new connection to `accepted`. */
 export async function tcpPeer(t: TestContext): Promise<{ port: number; accepted: StreamClient[] }> {
   const accepted: StreamClient[] = [];
   const server = createServer((socket) => accepted.push(new StreamClient(t, socket)));

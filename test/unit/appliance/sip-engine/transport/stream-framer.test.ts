@@ -16,7 +16,7 @@ interface Result {
   readonly isPartial: boolean;
 }
 
-/** What comes out of a stream that arrives in these chunks. */
+/** Returns the framer's combined output for a stream that arrives in these chunks. */
 function frame(chunks: readonly Buffer[], limits = LIMITS): Result {
   const framer = new StreamFramer(limits);
   const outputs: Framed[] = chunks.map((chunk) => framer.push(chunk));
@@ -41,7 +41,7 @@ function bytewise(text: string): Buffer[] {
 const LF_ONLY = 'OPTIONS sip:a SIP/2.0\nl: 3\n\nxyz';
 const WITHOUT_LENGTH = 'OPTIONS sip:a SIP/2.0\r\nCall-ID: 1\r\n\r\n';
 
-/** Text, and what it has to become however it is split. */
+/** Input streams with their expected results, which must not depend on how the stream is split. */
 const STREAMS: Readonly<Record<string, readonly [text: string, expected: Partial<Result>]>> = {
   'one message': [message('a'), { messages: [message('a')] }],
   'three messages, the second with a body': [
@@ -98,9 +98,9 @@ const STREAMS: Readonly<Record<string, readonly [text: string, expected: Partial
   'a message that has not ended': [message('a', 'body').slice(0, -1), { messages: [], isPartial: true }],
 };
 
-spec('the framing of a stream', (it) => {
+spec('stream framing', (it) => {
   for (const [name, [text, expected]] of Object.entries(STREAMS)) {
-    it(`it is the same wherever the stream is split: ${name}`, () => {
+    it(`gives the same result for every split: ${name}`, () => {
       const once = whole(text);
       for (const [key, value] of Object.entries(expected))
         assert.equal(once[key as keyof Result], value, key);
@@ -112,7 +112,7 @@ spec('the framing of a stream', (it) => {
     });
   }
 
-  it('a header section of exactly the limit is taken, one byte more is not', () => {
+  it('accepts a header section of exactly the limit and rejects one byte more', () => {
     const one = message('a');
     const limits = { ...LIMITS, headerBytesMax: one.length };
     assert.equal(frame([Buffer.from(one)], limits).messages, [one]);
@@ -123,13 +123,13 @@ spec('the framing of a stream', (it) => {
     );
   });
 
-  it('hundreds of messages in one chunk all come out', () => {
+  it('delivers hundreds of messages from one chunk', () => {
     const names = Array.from({ length: 300 }, (_, index) => `m${String(index)}`);
     const bodies = names.map((name) => message(name, name));
     assert.equal(whole(bodies.join('')).messages, bodies);
   });
 
-  it('a message does not change when the chunk it came in does', () => {
+  it('keeps a message intact when its chunk is overwritten', () => {
     const framer = new StreamFramer(LIMITS);
     const chunk = Buffer.from(message('a') + message('b'));
     const { messages } = framer.push(chunk);
@@ -140,7 +140,7 @@ spec('the framing of a stream', (it) => {
     );
   });
 
-  it('garbage never throws, never depends on the chunks, and never holds more than the limits', (t) => {
+  it('never throws on garbage and gives the same result for any chunking', (t) => {
     const rng = seededRng(t.seed);
     const scraps = [
       '\r\n',

@@ -13,7 +13,7 @@ import { assert, assertRejects, spec, type TestContext } from '../../../../suppo
 import { waitFor } from '../../../../support/wait.js';
 import { selfSigned } from '../control/self-signed.js';
 import { StreamClient, tcpPeer, tlsClient } from './stream-client.js';
-import { bench, comes, LOCALHOST, message, Sender, type Bench } from './transport-bench.js';
+import { bench, waitForMessages, LOCALHOST, message, Sender, type Bench } from './transport-bench.js';
 
 const PAIR = selfSigned();
 
@@ -26,7 +26,7 @@ function tls(
   return bench(t, 'tls', { clock, limits, tls: material }).then((one) => ({ ...one, clock }));
 }
 
-/** Listens with TLS and remembers what it hears. */
+/** Starts a TLS peer that records what it receives. */
 async function tlsPeer(t: TestContext): Promise<{ port: number; accepted: StreamClient[] }> {
   const accepted: StreamClient[] = [];
   const server = createServer(PAIR, (socket) => accepted.push(new StreamClient(t, socket)));
@@ -49,32 +49,35 @@ function flowTo(
 }
 
 spec('SIP over TLS', (it) => {
-  it('messages come and answers go as over TCP', async (t) => {
+  it('receives messages and responds as over TCP', async (t) => {
     const one = await tls(t);
     const client = await tlsClient(t, one.port, { ca: PAIR.cert });
-    client.say(message('a', 'body'));
-    const [{ text, flow }] = (await comes(one)) as [(typeof one.got)[0]];
+    client.send(message('a', 'body'));
+    const [{ text, flow }] = (await waitForMessages(one)) as [(typeof one.got)[0]];
     assert.is(text, message('a', 'body'));
     assert.is(flow.protocol, 'tls');
     assert.is(flow.remotePort, client.socket.localPort);
     one.layer.send(Buffer.from('answer'), flow, new Sender());
-    await client.hears('answer');
+    await client.waitForText('answer');
     client.socket.destroy();
-    await waitFor('the end of it', () => one.closed.length === 1 && one.layer.counts().now.connections === 0);
+    await waitFor(
+      'the connection to be closed',
+      () => one.closed.length === 1 && one.layer.counts().now.connections === 0,
+    );
     assert.is(one.layer.counts().now.handshakes, 0);
   });
 
-  it('two layers talk to each other by one connection', async (t) => {
+  it('connects two transport layers over one connection', async (t) => {
     const [one, other] = [await tls(t), await tls(t)];
     const sender = new Sender();
     one.layer.send(Buffer.from(message('there')), flowTo(one, other.port), sender);
-    const { flow } = (await comes(other))[0]!;
+    const { flow } = (await waitForMessages(other))[0]!;
     other.layer.send(Buffer.from(message('back')), flow, sender);
-    assert.is((await comes(one))[0]?.text, message('back'));
+    assert.is((await waitForMessages(one))[0]?.text, message('back'));
     assert.equal(sender.errors, []);
   });
 
-  it('a server whose certificate nobody vouches for gets nothing', async (t) => {
+  it('sends nothing to a server with an untrusted certificate', async (t) => {
     const one = await tls(t, selfSigned());
     const peer = await tlsPeer(t);
     const sender = new Sender();
@@ -86,26 +89,28 @@ spec('SIP over TLS', (it) => {
     assert.ok(peer.accepted.every(({ heard }) => heard === ''));
   });
 
-  it('a server has to have the name that was asked for', async (t) => {
+  it('requires the server certificate to match the requested name', async (t) => {
     const one = await tls(t);
     const peer = await tlsPeer(t);
     const sender = new Sender();
     one.layer.send(Buffer.from('a'), flowTo(one, peer.port), sender);
-    await waitFor('it at the address', () => peer.accepted.some(({ heard }) => heard === 'a'));
+    await waitFor('the message sent by address to arrive', () =>
+      peer.accepted.some(({ heard }) => heard === 'a'),
+    );
     one.layer.send(Buffer.from('b'), flowTo(one, peer.port, 'trunk.example'), sender);
     await waitFor('the error', () => sender.errors.length === 1);
     assert.match(String((sender.errors[0] as NotSentError).cause), /does not match/);
     assert.ok(peer.accepted.every(({ heard }) => !heard.includes('b')));
   });
 
-  it('it is not verified when the site says so', async (t) => {
+  it('skips verification if rejectUnauthorized is false', async (t) => {
     const one = await tls(t, { ...selfSigned(), rejectUnauthorized: false });
     const peer = await tlsPeer(t);
     one.layer.send(Buffer.from('a'), flowTo(one, peer.port, 'trunk.example'), new Sender());
     await waitFor('it', () => peer.accepted[0]?.heard === 'a');
   });
 
-  it('a server that does not shake hands is given up at its deadline', async (t) => {
+  it('times out a server that does not complete the handshake', async (t) => {
     const one = await tls(t, undefined, { connectMs: 3000 });
     const silent = await tcpPeer(t);
     const sender = new Sender();
@@ -118,7 +123,7 @@ spec('SIP over TLS', (it) => {
     assert.is(one.clock.pendingTimers, 0);
   });
 
-  it('a certificate is replaced for new connections, and only for them', async (t) => {
+  it('uses a replaced certificate for new connections only', async (t) => {
     const one = await tls(t);
     const early = await tlsClient(t, one.port, { ca: PAIR.cert });
     const next = selfSigned();
@@ -128,8 +133,8 @@ spec('SIP over TLS', (it) => {
       late.socket.getPeerCertificate().fingerprint256,
       early.socket.getPeerCertificate().fingerprint256,
     );
-    early.say(message('early'));
-    await comes(one);
+    early.send(message('early'));
+    await waitForMessages(one);
     assert.throws(
       () => one.layer.replaceTls({ ...next, key: PAIR.key }),
       (error: unknown) => isOperatingError(error, 'SIP_BAD_CERTIFICATE'),
@@ -137,7 +142,7 @@ spec('SIP over TLS', (it) => {
     await tlsClient(t, one.port, { ca: next.cert });
   });
 
-  it('a bad certificate, ticket keys of a wrong length and none at all are told when opening', async (t) => {
+  it('fails to open with a missing or invalid certificate, or ticket keys of the wrong length', async (t) => {
     for (const [material, said] of [
       [{ key: 'none', cert: 'none' }, /SIP over TLS cannot use its certificate/],
       [{ ...PAIR, ticketKeys: Buffer.alloc(47) }, /47 bytes instead of 48/],
@@ -148,13 +153,13 @@ spec('SIP over TLS', (it) => {
   });
 
   for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
-    it(`the partner resumes a session when it has the same ticket keys: ${version}`, async (t) => {
+    it(`resumes a session on a partner with the same ticket keys: ${version}`, async (t) => {
       const ticketKeys = randomBytes(48);
       const material = { ...PAIR, ticketKeys };
       const one = await tls(t, material);
-      // Node's default for the context of sessions is made of the command line, which is another on the partner.
+      // Node.js derives the default session ID context from the command line, which differs on the partner.
       process.argv.push('--node=b');
-      const [partner, stranger] = [await tls(t, material), await tls(t, PAIR)];
+      const [partner, otherKeys] = [await tls(t, material), await tls(t, PAIR)];
       process.argv.pop();
       const options = { ca: PAIR.cert, maxVersion: version };
       let session: Buffer | undefined;
@@ -163,20 +168,20 @@ spec('SIP over TLS', (it) => {
       first.socket.on('session', (ticket: Buffer) => {
         session = ticket;
       });
-      first.say('\r\n\r\n');
-      await first.hears('\r\n');
+      first.send('\r\n\r\n');
+      await first.waitForText('\r\n');
       const resumed = await tlsClient(t, partner.port, { ...options, session: session! });
       assert.is(resumed.socket.isSessionReused(), true);
-      const full = await tlsClient(t, stranger.port, { ...options, session: session! });
+      const full = await tlsClient(t, otherKeys.port, { ...options, session: session! });
       assert.is(full.socket.isSessionReused(), false);
-      // Also with keys that came by a replacement.
-      stranger.layer.replaceTls(material);
-      const later = await tlsClient(t, stranger.port, { ...options, session: session! });
+      // Resumption also works with ticket keys installed by `replaceTls`.
+      otherKeys.layer.replaceTls(material);
+      const later = await tlsClient(t, otherKeys.port, { ...options, session: session! });
       assert.is(later.socket.isSessionReused(), true);
     });
   }
 
-  it('old versions of TLS are refused', async (t) => {
+  it('rejects TLS 1.1', async (t) => {
     const one = await tls(t);
     const old = {
       ca: PAIR.cert,
@@ -185,63 +190,69 @@ spec('SIP over TLS', (it) => {
       ciphers: 'DEFAULT@SECLEVEL=0',
     } as const;
     await assertRejects(tlsClient(t, one.port, old), Error);
-    await waitFor('it to be counted', () => one.layer.counts().refused.handshakeFailed === 1);
+    await waitFor(
+      'the failed handshake to be counted',
+      () => one.layer.counts().refused.handshakeFailed === 1,
+    );
   });
 
-  it('handshakes begin so many at once and so many per second, and lose nothing', async (t) => {
+  it('limits handshake concurrency and rate without dropping queued clients', async (t) => {
     const one = await tls(t, undefined, { handshakesPerSecond: 20, handshakesMax: 1 });
     const silent = connect(one.port, LOCALHOST);
     silent.on('error', () => undefined);
     t.defer(() => silent.destroy());
-    await waitFor('the silent one to have its turn', () => one.layer.counts().now.handshakes === 1);
+    await waitFor("the silent client's handshake to start", () => one.layer.counts().now.handshakes === 1);
     const waiting = [tlsClient(t, one.port, { ca: PAIR.cert }), tlsClient(t, one.port, { ca: PAIR.cert })];
-    await waitFor('the others to wait', () => one.layer.counts().now.handshakes === 3);
+    await waitFor('the other clients to be queued', () => one.layer.counts().now.handshakes === 3);
     silent.destroy();
     const [first] = await Promise.all([Promise.race(waiting)]);
-    first.say(message('a'));
-    await comes(one);
+    first.send(message('a'));
+    await waitForMessages(one);
     assert.is(one.layer.counts().now.handshakes, 1);
     await one.clock.advance(50);
-    for (const client of await Promise.all(waiting)) client.say(message('b'));
-    await comes(one, 3);
+    for (const client of await Promise.all(waiting)) client.send(message('b'));
+    await waitForMessages(one, 3);
   });
 
-  it('a handshake that never ends, or waits too long, is closed', async (t) => {
+  it('closes a handshake that stalls or is queued for too long', async (t) => {
     const one = await tls(t, undefined, { handshakeMs: 20_000, handshakesMax: 1, handshakesWaitingMax: 1 });
     const silent = [1, 2, 3].map(() => new StreamClient(t, connect(one.port, LOCALHOST)));
-    await waitFor('one to be too many', () => one.layer.counts().refused.tooManyHandshakes === 1);
-    await waitFor('it to notice', () => silent.filter(({ isClosed }) => isClosed).length === 1);
+    await waitFor('one handshake to be rejected', () => one.layer.counts().refused.tooManyHandshakes === 1);
+    await waitFor(
+      'the rejected client to see the close',
+      () => silent.filter(({ isClosed }) => isClosed).length === 1,
+    );
     await one.clock.advance(20_000);
-    for (const client of silent) await client.closes();
+    for (const client of silent) await client.waitForClose();
     assert.is(one.layer.counts().refused.handshakeTooSlow, 2);
     await waitFor('room', () => one.layer.counts().now.handshakes === 0);
     assert.is(one.clock.pendingTimers, 0);
     const honest = await tlsClient(t, one.port, { ca: PAIR.cert });
-    honest.say(message('a'));
-    await comes(one);
+    honest.send(message('a'));
+    await waitForMessages(one);
   });
 
-  it('handshakes count among the connections of their source', async (t) => {
+  it('counts handshakes towards the per-source connection limit', async (t) => {
     const one = await tls(t, undefined, { connectionsPerSourceMax: 2 });
     const silent = [1, 2, 3].map(() => new StreamClient(t, connect(one.port, LOCALHOST)));
-    await waitFor('one to be too many', () => one.layer.counts().refused.tooManyOfSource === 1);
+    await waitFor('one connection to be rejected', () => one.layer.counts().refused.tooManyOfSource === 1);
     for (const { socket } of silent) socket.destroy();
     await waitFor('room', () => one.layer.counts().now.handshakes === 0);
     const honest = await tlsClient(t, one.port, { ca: PAIR.cert });
-    honest.say(message('first'));
-    await comes(one);
+    honest.send(message('first'));
+    await waitForMessages(one);
     honest.socket.destroy();
-    await waitFor('the end of it', () => one.closed.length === 1);
-    for (const name of ['a', 'b']) (await tlsClient(t, one.port, { ca: PAIR.cert })).say(message(name));
-    await comes(one, 3);
+    await waitFor('the connection to be closed', () => one.closed.length === 1);
+    for (const name of ['a', 'b']) (await tlsClient(t, one.port, { ca: PAIR.cert })).send(message(name));
+    await waitForMessages(one, 3);
   });
 
-  it('closing waits for no handshake', async (t) => {
+  it('closes without waiting for pending handshakes', async (t) => {
     const one = await tls(t, undefined, { handshakesMax: 1 });
     const silent = [1, 2].map(() => new StreamClient(t, connect(one.port, LOCALHOST)));
     await waitFor('both', () => one.layer.counts().now.handshakes === 2);
     await one.layer.close();
-    for (const client of silent) await client.closes();
+    for (const client of silent) await client.waitForClose();
     assert.is(one.clock.pendingTimers, 0);
   });
 });

@@ -1,4 +1,4 @@
-/** A transport layer on loopback, with what came out of it. */
+/** Test helpers: a transport layer on loopback that records its output. */
 import { FakeClock, type Clock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { systemRng } from '../../../../../cluster/base/rng.js';
@@ -12,7 +12,7 @@ import type {
 import type { TestContext } from '../../../../support/spec.js';
 import { waitFor } from '../../../../support/wait.js';
 
-export interface Got {
+export interface ReceivedMessage {
   readonly text: string;
   readonly flow: SipFlow;
   readonly problem?: string | undefined;
@@ -23,7 +23,7 @@ export interface Bench {
   readonly clock: Clock;
   readonly gate: FixedGate;
   readonly listens: readonly ListenAddress[];
-  readonly got: Got[];
+  readonly got: ReceivedMessage[];
   readonly closed: SipFlow[];
   readonly logged: string[];
   readonly port: number;
@@ -41,7 +41,7 @@ export async function bench(
   changes: Partial<TransportOptions> = {},
 ): Promise<Bench> {
   const gate = new FixedGate([LOCALHOST]);
-  const got: Got[] = [];
+  const got: ReceivedMessage[] = [];
   const closed: SipFlow[] = [];
   const logged: string[] = [];
   const clock = changes.clock ?? new FakeClock();
@@ -60,7 +60,7 @@ export async function bench(
   return { layer, clock, gate, listens, got, closed, logged, port: listens[0]?.port ?? 0 };
 }
 
-/** Remembers what a send reported. */
+/** Records the errors reported for sent messages. */
 export class Sender {
   readonly errors: unknown[] = [];
 
@@ -69,7 +69,7 @@ export class Sender {
   }
 }
 
-export async function comes(one: Pick<Bench, 'got'>, count = 1): Promise<Got[]> {
+export async function waitForMessages(one: Pick<Bench, 'got'>, count = 1): Promise<ReceivedMessage[]> {
   await waitFor(`${String(count)} messages`, () => one.got.length >= count, { intervalMs: 2 });
   return one.got;
 }

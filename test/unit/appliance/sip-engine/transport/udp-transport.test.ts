@@ -4,7 +4,7 @@ import { NotOwnerError, NotSentError } from '../../../../../appliance/sip-engine
 import { isOperatingError } from '../../../../../cluster/base/errors.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
 import { waitFor } from '../../../../support/wait.js';
-import { bench, comes, LOCALHOST, message, Sender } from './transport-bench.js';
+import { bench, waitForMessages, LOCALHOST, message, Sender } from './transport-bench.js';
 
 async function phone(t: TestContext): Promise<Socket & { readonly heard: string[] }> {
   const heard: string[] = [];
@@ -16,11 +16,11 @@ async function phone(t: TestContext): Promise<Socket & { readonly heard: string[
 }
 
 spec('SIP over UDP', (it) => {
-  it('a datagram comes with the flow that leads back to its sender', async (t) => {
+  it('delivers a datagram with the flow back to its sender', async (t) => {
     const one = await bench(t, 'udp');
     const caller = await phone(t);
     caller.send(message('hello'), one.port, LOCALHOST);
-    const [{ text, flow }] = (await comes(one)) as [(typeof one.got)[0]];
+    const [{ text, flow }] = (await waitForMessages(one)) as [(typeof one.got)[0]];
     assert.is(text, message('hello'));
     assert.equal(flow, {
       isReliable: false,
@@ -36,7 +36,7 @@ spec('SIP over UDP', (it) => {
     assert.equal([received.udp.messages, sent.udp], [1, { messages: 1, bytes: 6 }]);
   });
 
-  it('nothing leaves from an address that the partner has, and nothing that comes for it is handed on', async (t) => {
+  it('neither sends nor receives on an address that it does not own', async (t) => {
     const one = await bench(t, 'udp');
     const caller = await phone(t);
     const flow = one.layer.flowTo({ protocol: 'udp', address: LOCALHOST, port: caller.address().port })!;
@@ -45,17 +45,17 @@ spec('SIP over UDP', (it) => {
     one.layer.send(Buffer.from('forbidden'), flow, sender);
     assert.ok(sender.errors[0] instanceof NotOwnerError);
     caller.send(message('unheard'), one.port, LOCALHOST);
-    await waitFor('it to be refused', () => one.layer.counts().refused.notOwner === 1);
+    await waitFor('the datagram to be rejected', () => one.layer.counts().refused.notOwner === 1);
     one.gate.own(LOCALHOST);
     one.layer.send(Buffer.from('allowed'), flow, sender);
     caller.send(message('heard'), one.port, LOCALHOST);
-    assert.match((await comes(one))[0]!.text, /heard@/);
-    await waitFor('what was allowed', () => caller.heard.length > 0);
+    assert.match((await waitForMessages(one))[0]!.text, /heard@/);
+    await waitFor('the allowed datagram', () => caller.heard.length > 0);
     assert.equal(caller.heard, ['allowed']);
     assert.is(one.layer.counts().notSent.notOwner, 1);
   });
 
-  it('while it is not known who has the address, everything waits, in order', async (t) => {
+  it('holds traffic in order while address ownership is uncertain', async (t) => {
     const one = await bench(t, 'udp');
     const caller = await phone(t);
     const flow = one.layer.flowTo({ protocol: 'udp', address: LOCALHOST, port: caller.address().port })!;
@@ -65,18 +65,18 @@ spec('SIP over UDP', (it) => {
     Object.assign(one.gate, { doubt: () => doubt });
     for (const text of ['one', 'two']) one.layer.send(Buffer.from(text), flow, new Sender());
     caller.send(message('early'), one.port, LOCALHOST);
-    await waitFor('it has come', () => one.layer.counts().received.udp.messages === 1);
+    await waitFor('the datagram to arrive', () => one.layer.counts().received.udp.messages === 1);
     assert.equal([caller.heard, one.got.length], [[], 0]);
     doubt = undefined;
     know();
     await isKnown;
     one.layer.send(Buffer.from('three'), flow, new Sender());
-    assert.match((await comes(one))[0]!.text, /early@/);
-    await waitFor('all of it', () => caller.heard.length === 3);
+    assert.match((await waitForMessages(one))[0]!.text, /early@/);
+    await waitFor('all three datagrams', () => caller.heard.length === 3);
     assert.equal(caller.heard, ['one', 'two', 'three']);
   });
 
-  it('what the system refuses is told to the sender', async (t) => {
+  it('reports send errors to the sender', async (t) => {
     const one = await bench(t, 'udp');
     const flow = one.layer.flowTo({ protocol: 'udp', address: LOCALHOST, port: 5060 })!;
     const sender = new Sender();
@@ -89,8 +89,8 @@ spec('SIP over UDP', (it) => {
     assert.equal(one.layer.counts().notSent, { failed: 3, noTransport: 1 });
   });
 
-  it('a source address that has gone from the machine is no fault of the peer', async (t) => {
-    // 127/8 is the loopback's; a socket of it cannot reach beyond, which is what a lost address looks like.
+  it('reports a send from a lost local address as NotOwnerError, not as a peer failure', async (t) => {
+    // A socket bound to 127/8 cannot reach other networks, so the send fails as it would from a lost address.
     const gate = new FixedGate([LOCALHOST]);
     const one = await bench(t, 'udp', { gate });
     const flow = one.layer.flowTo({ protocol: 'udp', address: '192.0.2.1', port: 5060 })!;
@@ -104,7 +104,7 @@ spec('SIP over UDP', (it) => {
     assert.ok(sender.errors[0] instanceof NotOwnerError, String(sender.errors[0]));
   });
 
-  it('an exception of the receiver or of a sender ends nothing', async (t) => {
+  it('survives an exception in a message or send-error handler', async (t) => {
     const one = await bench(t, 'udp', {
       onMessage: () => {
         throw new Error('a mistake');
@@ -113,7 +113,7 @@ spec('SIP over UDP', (it) => {
     const caller = await phone(t);
     for (const name of ['one', 'two', 'three']) caller.send(message(name), one.port, LOCALHOST);
     await waitFor('all three', () => one.layer.counts().handlerErrors === 3);
-    assert.is(one.logged.length, 1, 'one line per second');
+    assert.is(one.logged.length, 1, 'at most one log line per second');
     const flow = one.layer.flowTo({ protocol: 'udp', address: LOCALHOST, port: 0 })!;
     one.layer.send(Buffer.from('a'), flow, {
       onSendError: () => {
@@ -123,7 +123,7 @@ spec('SIP over UDP', (it) => {
     assert.is(one.layer.counts().handlerErrors, 4);
   });
 
-  it('a port that is taken is named, and nothing stays open', async (t) => {
+  it('fails to open on a port in use and names the address', async (t) => {
     const one = await bench(t, 'udp');
     const listens = [
       { protocol: 'udp', address: LOCALHOST, port: 0 },
@@ -136,7 +136,7 @@ spec('SIP over UDP', (it) => {
     assert.ok(isOperatingError(error, 'SIP_CANNOT_LISTEN'));
   });
 
-  it('a wildcard is bound address by address', async (t) => {
+  it('binds a wildcard as individual addresses', async (t) => {
     const one = await bench(t, 'udp', {
       listens: [{ protocol: 'udp', address: '*', port: 0, addressId: 'a' }],
     });
@@ -146,7 +146,7 @@ spec('SIP over UDP', (it) => {
     );
   });
 
-  it('a flow begins at the listen that is asked for, or at one that is ours', async (t) => {
+  it('starts a flow at the requested listener, or else at an owned one', async (t) => {
     const address = LOCALHOST;
     const listens = ['127.0.0.2', '127.0.0.3', '127.0.0.3'].map((one) => ({
       protocol: 'udp' as const,
@@ -163,12 +163,12 @@ spec('SIP over UDP', (it) => {
     assert.is(one.layer.flowTo({ ...target, address: '::1' }), undefined);
   });
 
-  it('IPv6 addresses are compared in one spelling', async (t) => {
+  it('normalises IPv6 addresses', async (t) => {
     const listens = [{ protocol: 'udp', address: '0:0::1', port: 0 }] as const;
     const one = await bench(t, 'udp', { listens, gate: new FixedGate(['::1']) });
     assert.is(one.listens[0]?.address, '::1');
     const flow = one.layer.flowTo({ protocol: 'udp', address: '0:0:0::1', port: one.port })!;
     one.layer.send(Buffer.from(message('six')), flow, new Sender());
-    assert.is((await comes(one))[0]?.flow.remoteAddress, '::1');
+    assert.is((await waitForMessages(one))[0]?.flow.remoteAddress, '::1');
   });
 });

@@ -1,7 +1,7 @@
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import type { OpenedCall } from '../../../../../cluster/store/cdr/cdr-port.js';
-import { OutboxCallRecords } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
+import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
 import type { CallEntries, CallRow } from '../../../../../cluster/store/cdr/plan-call-statements.js';
 import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../../../support/spec.js';
@@ -21,11 +21,11 @@ const CALL: OpenedCall = {
 interface Bench {
   readonly clock: FakeClock;
   readonly outbox: FakeOutbox;
-  readonly records: OutboxCallRecords;
+  readonly records: OutboxCdrs;
 }
 
 function openBench(outbox = new FakeOutbox(), clock = new FakeClock()): Bench {
-  return { clock, outbox, records: new OutboxCallRecords({ outbox, node: 'a', clock, log }) };
+  return { clock, outbox, records: new OutboxCdrs({ outbox, node: 'a', clock, log }) };
 }
 
 function calls({ outbox }: Bench): CallEntries['call'][] {
@@ -40,8 +40,8 @@ function pick(row: CallRow | undefined, ...names: (keyof CallRow)[]): unknown[] 
   return names.map((name) => row?.[name]);
 }
 
-spec('call records by way of the outbox', (it) => {
-  it('tell a call from its first INVITE to its end, each time as a whole and newer', async () => {
+spec('CDRs written through the outbox', (it) => {
+  it('follow a call from INVITE to end, as whole rows with increasing revisions', async () => {
     const bench = openBench();
     const { records, clock, outbox } = bench;
     records.open(CALL);
@@ -52,16 +52,12 @@ spec('call records by way of the outbox', (it) => {
     );
     await clock.advance(7000);
     const answeredWallMs = clock.wallMs();
-    records.step(
-      'c1',
-      { kind: 'answered' },
-      { answeredWallMs, seat: '12', callTaker: 'wang', recording: true },
-    );
+    records.step('c1', { kind: 'answered' }, { answeredWallMs, seat: '12', agent: 'wang', recording: true });
     await clock.advance(60_000);
     records.close('c1', { reason: 'completed', mos: 4.2 });
 
     const row = lastRow(bench);
-    assert.equal(pick(row, 'department', 'priority', 'seat', 'call_taker', 'recording'), [
+    assert.equal(pick(row, 'department', 'priority', 'seat', 'agent', 'recording'), [
       'fever',
       4,
       '12',
@@ -79,7 +75,7 @@ spec('call records by way of the outbox', (it) => {
     assert.is(records.openCallIds.size, 0);
   });
 
-  it('of a call that nobody answered have waited until its end', async () => {
+  it('count an unanswered call as waiting until it ends', async () => {
     const bench = openBench();
     bench.records.open(CALL);
     await bench.clock.advance(9000);
@@ -92,7 +88,7 @@ spec('call records by way of the outbox', (it) => {
     ]);
   });
 
-  it('are closed once, and what comes behind the end changes nothing', () => {
+  it('are closed once and ignore later changes', () => {
     const bench = openBench();
     bench.records.open(CALL);
     bench.records.close('c1', { reason: 'completed' });
@@ -107,7 +103,7 @@ spec('call records by way of the outbox', (it) => {
     );
   });
 
-  it('go on growing while the wall clock goes back', async () => {
+  it('keep increasing their revisions when the wall clock steps back', async () => {
     const bench = openBench();
     bench.records.open(CALL);
     bench.clock.jumpWall(-3_600_000);
@@ -120,13 +116,13 @@ spec('call records by way of the outbox', (it) => {
     await bench.clock.advance(0);
   });
 
-  it('go on growing when the clock begins years ago after a power cut', () => {
+  it('keep increasing their revisions when the clock restarts years in the past', () => {
     const bench = openBench(new FakeOutbox(new Map(), START_MS), new FakeClock({ wallMs: 5 }));
     bench.records.open(CALL);
     assert.ok((lastRow(bench)?.revision ?? 0) > START_MS);
   });
 
-  it('that were open when the process died are closed at the next start, as of its last entry', async () => {
+  it('left open by a crash are closed at the next start, at the time of the last entry', async () => {
     const first = openBench();
     first.records.open(CALL);
     first.records.open({ ...CALL, callId: 'c2' });
@@ -153,7 +149,7 @@ spec('call records by way of the outbox', (it) => {
     assert.equal(bench.records.closeOrphans('processDied', new Set()), []);
   });
 
-  it('that come over from the partner go on under the new generation', () => {
+  it('adopted from the partner continue under the new generation', () => {
     const bench = openBench();
     bench.records.open({ ...CALL, generation: 4, department: 'fever', seat: '7', isEmergency: true });
     assert.equal(pick(lastRow(bench), 'generation', 'department', 'seat', 'is_emergency'), [
@@ -166,7 +162,7 @@ spec('call records by way of the outbox', (it) => {
     assert.equal(pick(lastRow(bench), 'generation', 'department', 'seat'), [4, 'fever', '8']);
   });
 
-  it('have triggers, their undo, and callbacks, each newer than the one before', () => {
+  it('include triggers, undone triggers and callbacks with increasing revisions', () => {
     const { records, outbox } = openBench();
     const trigger = { triggerId: 't', callId: 'c1', input: 'text', word: '胸痛', source: 'recogniser' };
     records.trigger({ ...trigger, confidence: 0.8, reason: 'rule 3', outcome: 'done' });

@@ -23,14 +23,14 @@ const ROW: CallRow = {
   waited_ms: null,
   talked_ms: null,
   seat: null,
-  call_taker: null,
+  agent: null,
   end_reason: null,
   mos: null,
   recording: null,
 };
 
-spec('the statements about a call', (it) => {
-  it('replace a row only by one of a higher generation and revision', () => {
+spec('SQL statements for calls', (it) => {
+  it('replace a row only with a higher generation and revision', () => {
     const [statement, ...others] = planCallStatements({ kind: 'call', data: { row: ROW } });
     assert.is(others.length, 0);
     const [sql, ...parameters] = statement ?? [''];
@@ -47,7 +47,7 @@ spec('the statements about a call', (it) => {
     assert.equal(parameters.slice(0, 4), ['c1', 3, 70, 'a']);
   });
 
-  it('write a step once, with its detail as JSON, in the transaction of what it changes', () => {
+  it('insert a step once, with JSON detail, in the same transaction as its row', () => {
     const step = {
       call_id: 'c1',
       step_no: 9,
@@ -62,7 +62,7 @@ spec('the statements about a call', (it) => {
     assert.equal(planCallStatements({ kind: 'call', data: { row: ROW, step } }).at(1), alone);
   });
 
-  it('are two when they go together: the newest row of each call, and all steps', () => {
+  it('combine into two: the newest row of each call, and all steps', () => {
     const stepOf = (call_id: string, step_no: number) => ({
       call_id,
       step_no,
@@ -75,7 +75,7 @@ spec('the statements about a call', (it) => {
       { row: ROW, step: stepOf('c1', 1) },
       { row: { ...ROW, call_id: 'c2' }, step: stepOf('c2', 2) },
       { row: { ...ROW, generation: 4, revision: 1 }, step: stepOf('c1', 3) },
-      // Told late, by a process that knew less.
+      // A late row from a process with an older generation.
       { row: { ...ROW, revision: 99 } },
     ];
     const combined = combineCallStatements(
@@ -96,20 +96,20 @@ spec('the statements about a call', (it) => {
     assert.equal([steps?.[2], steps?.[8], steps?.[14]], [1, 2, 3]);
   });
 
-  it('let a newer disposition replace an older one, also before the row of the call has come', () => {
+  it("let a newer disposition replace an older one, even before the call's row arrives", () => {
     const data = { callId: 'c1', node: 'a', code: 'fever', wallMs: 7 };
     const [statement] = planCallStatements({ kind: 'call-disposition', data });
     assert.match(statement?.[0] ?? '', /WHERE excluded\.disposition_wall_ms >= COALESCE/);
     assert.equal(statement?.slice(1), ['c1', 'a', 0, 0, 'fever', 7]);
   });
 
-  it('undo a trigger at its first undo only', () => {
+  it('record only the first undo of a trigger', () => {
     const [statement] = planCallStatements({ kind: 'trigger-undone', data: { triggerId: 't1', wallMs: 7 } });
     assert.match(statement?.[0] ?? '', /undone_wall_ms IS NULL$/);
     assert.equal(statement?.slice(1), [7, 't1']);
   });
 
-  it('write what became of all calls of an address into the audit, once', () => {
+  it('write a takeover to the audit log once', () => {
     const note = {
       home: 'a',
       from: 'a',
@@ -136,7 +136,7 @@ spec('the statements about a call', (it) => {
     assert.is(auditTakeover({ ...note, isPlanned: true }).action, 'callsMoved');
   });
 
-  it('of anything else are refused', () => {
+  it('reject unknown entry kinds', () => {
     for (const kind of ['note', 'toString', '']) {
       assert.throws(() => planCallStatements({ kind, data: {} }), /nothing about a call/, kind);
     }

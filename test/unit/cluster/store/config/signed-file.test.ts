@@ -4,7 +4,7 @@ import { assert, assertRejects, spec } from '../../../../support/spec.js';
 import { makeFolder } from '../../../../support/store/make-folder.js';
 
 spec('a signed file', (it) => {
-  it('holds what was written last, for the next process too', async (t) => {
+  it('returns the last written value, also to the next process', async (t) => {
     const folder = makeFolder(t);
     const file = await SignedFile.open(`${folder}/data/kept.json`, `${folder}/data/key.pem`);
     assert.is(await file.read(), undefined);
@@ -16,7 +16,7 @@ spec('a signed file', (it) => {
       assert.is((await stat(`${folder}/data/${name}`)).mode & 0o777, 0o600, name);
   });
 
-  it('is not believed when somebody has changed it, another node has signed it, or half of it is there', async (t) => {
+  it('is rejected if it was edited, truncated or signed by another node', async (t) => {
     const folder = makeFolder(t);
     const path = `${folder}/kept.json`;
     const file = await SignedFile.open(path, `${folder}/key.pem`);

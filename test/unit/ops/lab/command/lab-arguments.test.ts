@@ -14,8 +14,8 @@ function refusal(...words: string[]): string {
   return 'accepted';
 }
 
-spec('a command to a box', (it) => {
-  it('names its node, and a fault its particulars', () => {
+spec('lab command arguments', (it) => {
+  it('parses the node and the fault options', () => {
     const { command, params, box, isJson } = parseLabArguments(['kill', 'a', '--box', 'x1']);
     assert.equal([command, params, box, isJson], ['kill', { node: 'a' }, 'x1', false]);
     assert.equal(parseLabArguments(['partition', 'a', 'b', '--only', 'vrrp', '--one-way']).params, {
@@ -27,7 +27,7 @@ spec('a command to a box', (it) => {
     assert.is(parseLabArguments(['status', '--json']).isJson, true);
   });
 
-  it('to a WAN changes what it names, and makes it whole unless it cuts it', () => {
+  it('changes only the given WAN settings and restores the link unless --cut is given', () => {
     const { params } = parseLabArguments(['wan', '--delay', '30', '--loss', '2.5']);
     assert.is(params['place'], 'dr');
     assert.is(
@@ -37,21 +37,21 @@ spec('a command to a box', (it) => {
     assert.match(JSON.stringify(parseLabArguments(['wan', '--cut']).params), /"cut":true/);
   });
 
-  it('stands in the README as it is typed', () => {
+  it('accepts every command shown in the README', () => {
     const readme = readFileSync(join(projectRoot, 'README.md'), 'utf8');
-    // What it does stands behind two spaces or more.
+    // The description follows after two or more spaces.
     const commands = [...readme.matchAll(/^ {4}npm run lab -- (?!help)(.+?)(?: {2}.*)?$/gm)];
     assert.ok(commands.length > 5);
     for (const [line, words = ''] of commands) assert.is(refusal(...words.split(' ')), 'accepted', line);
   });
 
-  it('that takes long is waited for', () => {
+  it('extends the deadline for a long command', () => {
     const { params, deadlineMs } = parseLabArguments(['freeze', 'a', '--for', '60000']);
     assert.is(params['forMs'], 60_000);
     assert.ok(deadlineMs > 60_000);
   });
 
-  it('that is wrong is refused with the argument and the fix', () => {
+  it('rejects an invalid command, naming the argument and the fix', () => {
     const wrong: readonly (readonly [words: readonly string[], said: RegExp])[] = [
       [[], /^command: it is missing\. Use one of: status, kill/],
       [['explode'], /^command: there is no command "explode"\. Use one of: /],
@@ -69,7 +69,7 @@ spec('a command to a box', (it) => {
     for (const [words, said] of wrong) assert.match(refusal(...words), said);
   });
 
-  it('is in the help, and the help is no wider than a terminal', () => {
+  it('lists every command in the help, within 100 columns', () => {
     for (const name of COMMAND_NAMES) assert.match(labHelp(), new RegExp(`^  ${name}( |$)`, 'm'));
     for (const line of labHelp().split('\n')) assert.ok(line.length <= 100, line);
   });

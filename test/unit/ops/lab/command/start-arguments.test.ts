@@ -3,12 +3,12 @@ import { parseStartArguments, START_HELP } from '../../../../../ops/lab/command/
 import { parseRqlitedMajor } from '../../../../../ops/lab/find-rqlited.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec('the arguments of npm start', (it) => {
-  it('may be left out', () => {
+spec('npm start arguments', (it) => {
+  it('are optional', () => {
     assert.equal(parseStartArguments([]), { layout: 'pair+dr', callsPerMinute: 12, isHelp: false });
   });
 
-  it('name the box, the layout and what is attached', () => {
+  it('set the box ID, the layout and the attached interface', () => {
     const words = ['--box', 'x1', '--layout', 'two-two-one', '--attach', 'eth0'];
     assert.equal(
       parseStartArguments([...words, '--attach-address', '192.0.2.9/24', '--panel-listen', '192.0.2.2']),
@@ -23,7 +23,7 @@ spec('the arguments of npm start', (it) => {
     );
   });
 
-  it('are refused with the argument and the fix', () => {
+  it('are rejected with the argument and the fix when invalid', () => {
     const wrong: readonly (readonly [words: readonly string[], said: RegExp])[] = [
       [['a'], /^a: npm start takes options only/],
       [['--layout', 'ring'], /^--layout: "ring" is not known/],
@@ -38,7 +38,7 @@ spec('the arguments of npm start', (it) => {
     assert.match(START_HELP, /--panel-listen/);
   });
 
-  it('let the panel listen on the loopback address always, and elsewhere when asked to', () => {
+  it('make the panel listen on loopback always, and on another address on request', () => {
     const listen = (...words: string[]): string =>
       planPanelListen(parseStartArguments(words), 8443)
         .map(({ address, port, mayMove }) => `${address}:${String(port)}${mayMove ? '+' : ''}`)
@@ -49,8 +49,8 @@ spec('the arguments of npm start', (it) => {
   });
 });
 
-spec('the version of an rqlited', (it) => {
-  it('is read from what it prints', () => {
+spec('rqlited version', (it) => {
+  it('is parsed from the version output', () => {
     assert.is(parseRqlitedMajor('rqlited 8 linux amd64 go1.22.5 (commit unknown)'), 8);
     assert.is(parseRqlitedMajor('rqlited v10.2.1 linux amd64'), 10);
     assert.is(parseRqlitedMajor('redis-server v7'), undefined);

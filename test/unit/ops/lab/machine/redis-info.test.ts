@@ -1,15 +1,15 @@
 import { describeReplication, parseBulk } from '../../../../../ops/lab/machine/redis-info.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-spec("Redis's word about its replication", (it) => {
-  it('is complete once all its bytes have come', () => {
+spec('Redis replication info', (it) => {
+  it('is parsed only once the whole reply has arrived', () => {
     assert.is(parseBulk('+OK\r\n$5\r\nhel'), undefined);
     assert.is(parseBulk('+OK\r\n$5\r\nhello\r\n'), 'hello');
     assert.is(parseBulk('+OK\r\n$'), undefined);
     assert.is(parseBulk('-WRONGPASS\r\n-NOAUTH\r\n'), undefined);
   });
 
-  it('of a master says how far its slowest replica is behind', () => {
+  it("reports the lag of a master's slowest replica", () => {
     const text = [
       'role:master',
       'connected_slaves:2',
@@ -22,7 +22,7 @@ spec("Redis's word about its replication", (it) => {
     assert.equal(describeReplication('role:master\r\nconnected_slaves:0'), { role: 'master', followers: 0 });
   });
 
-  it('of a replica says whether it hears its master', () => {
+  it("reports the state of a replica's link to its master", () => {
     const replica = (link: string, heard: string): string =>
       `role:slave\r\nmaster_host:10.77.0.1\r\nmaster_link_status:${link}\r\nmaster_last_io_seconds_ago:${heard}`;
     const expected = { role: 'replica', of: '10.77.0.1' };

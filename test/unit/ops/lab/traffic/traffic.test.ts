@@ -6,27 +6,23 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const settings = { callsPerMinute: 12, talkMsMean: 10_000, nodes: ['a', 'b'] };
 
-spec('the traffic of the hospital', (it) => {
-  it('arrives by chance, as often as it was asked for, on both nodes', () => {
+spec('hospital traffic', (it) => {
+  it('arrives randomly at the configured rate on both nodes', () => {
     const rng = seededRng('traffic');
     const calls = Array.from({ length: 2000 }, (_, made) => planOrdinaryCall(settings, rng, made));
     const meanMs = calls.reduce((sum, { afterMs }) => sum + afterMs, 0) / calls.length;
     assert.ok(Math.abs(meanMs - 5000) < 400, String(meanMs));
-    assert.is(
-      new Set(calls.map(({ number }) => number)).size,
-      calls.length,
-      'nobody has the number of another',
-    );
+    assert.is(new Set(calls.map(({ number }) => number)).size, calls.length, 'caller numbers are unique');
     assert.equal(new Set(calls.map(({ node }) => node)), new Set(['a', 'b']));
     assert.not.ok(calls.some(({ isEmergency }) => isEmergency));
   });
 
-  it('has an emergency every minute', () => {
+  it('includes one emergency call per minute', () => {
     const { afterMs, dialled } = planEmergency(settings, seededRng('x'), 1);
     assert.equal([afterMs, dialled], [60_000, '01065129120']);
   });
 
-  it('is told in lines that fit a terminal', () => {
+  it('is reported in lines that fit a terminal', () => {
     const seats = Array.from({ length: 6 }, (_, index) => ({
       node: 'a',
       extension: `800${String(index)}`,
@@ -52,7 +48,7 @@ spec('the traffic of the hospital', (it) => {
     );
   });
 
-  it('is written anew below what is printed, and not at all into a file', () => {
+  it('is redrawn below printed output, and is not shown when the output is a file', () => {
     let text = '';
     const live = new LiveLines(
       (piece) => (text += piece),
@@ -73,7 +69,7 @@ spec('the traffic of the hospital', (it) => {
     assert.is(text, 'news\n');
   });
 
-  it('is written anew as well where a line takes several rows, also since the terminal was made narrower', () => {
+  it('is redrawn correctly when lines wrap, also after the terminal is narrowed', () => {
     let [text, columns] = ['', 10];
     const live = new LiveLines(
       (piece) => (text += piece),

@@ -15,7 +15,7 @@ async function send(
 const SEAT = {
   seatId: 'seat-8001',
   extension: '8001',
-  callTakerId: '1001',
+  agentId: '1001',
   state: 'ready',
   departmentIds: ['reception'],
   takesEmergencies: true,
@@ -32,12 +32,12 @@ const callAt = (callId: string, departmentId: string, seatId: string) => ({
   place: { departmentId, priority: 0, arrivedWallMs: 0 },
 });
 
-/** With a call-taker 1001 whose account is the first that logs in. */
-async function openHouse(seats: readonly object[] = [SEAT]): Promise<OpenedPanel> {
+/** Opens a panel in which agent 1001 is linked to the first account that logs in. */
+async function openPanelWithAgent(seats: readonly object[] = [SEAT]): Promise<OpenedPanel> {
   const panel = await openPanel();
   const directory = EMPTY_CONTROL['directory'] as object;
   const own = { id: '1001', name: '王芳', departments: [], skills: [], language: 'zh', account: 'someone-0' };
-  panel.answers.set('directory', { ...directory, callTakers: [own] });
+  panel.answers.set('directory', { ...directory, agents: [own] });
   panel.answers.set('seats', seats);
   panel.answers.set('calls', [
     callAt('c-own', 'emergency', 'seat-8001'),
@@ -50,11 +50,11 @@ async function openHouse(seats: readonly object[] = [SEAT]): Promise<OpenedPanel
   return panel;
 }
 
-spec('the seat of whoever is logged in', (it) => {
-  it('is ordered like the phone: as nobody else, and at no other seat', async () => {
-    const panel = await openHouse();
-    const own = await panel.logIn(['callTaker'], ['reception']);
-    const other = await panel.logIn(['callTaker'], ['reception']);
+spec("logged-in user's own seat", (it) => {
+  it("accepts the same commands as the phone, only for the user's own agent and seat", async () => {
+    const panel = await openPanelWithAgent();
+    const own = await panel.logIn(['agent'], ['reception']);
+    const other = await panel.logIn(['agent'], ['reception']);
     assert.equal(await send(panel, own, ['POST', '/api/seat'], { kind: 'ready' }), [
       200,
       '{"outcome":"readyOk"}',
@@ -70,29 +70,29 @@ spec('the seat of whoever is logged in', (it) => {
     assert.is((await send(panel, own, ['POST', '/api/seat'], { kind: 'dance' }))[0], 400);
   });
 
-  it('is the one where he has logged in last, also while a call goes on at the other', async () => {
+  it('is the seat of the latest login, even while a call continues at the previous one', async () => {
     const last = { ...SEAT, seatId: 'seat-8002', extension: '8002' };
-    const panel = await openHouse([{ ...SEAT, state: 'talking', isLeaving: true }, last]);
-    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const panel = await openPanelWithAgent([{ ...SEAT, state: 'talking', isLeaving: true }, last]);
+    const cookie = await panel.logIn(['agent'], ['reception']);
     await send(panel, cookie, ['POST', '/api/seat'], { kind: 'emergency' });
     assert.is(panel.orders.at(-1)?.params['seat'], 'seat-8002');
   });
 
-  it('is not where a colleague works, but where one has forgotten to log out; the audit has each login', async () => {
+  it('can replace an agent who forgot to log out but not one who is working, and audits each login', async () => {
     const seatOf = (extension: string, state: string) => ({
       ...SEAT,
       seatId: `seat-${extension}`,
       extension,
-      callTakerId: '1002',
+      agentId: '1002',
       state,
     });
-    const panel = await openHouse([
+    const panel = await openPanelWithAgent([
       seatOf('8002', 'ready'),
       seatOf('8003', 'talking'),
       seatOf('8004', 'notReady'),
     ]);
     panel.answers.set('commandSeat', { outcome: 'loginOk' });
-    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const cookie = await panel.logIn(['agent'], ['reception']);
     const logIn = async (seatId: string): Promise<string> =>
       (await send(panel, cookie, ['POST', '/api/seat'], { kind: 'login', seatId, pin: '4001' }))[1];
     assert.match(await logIn('seat-8002'), 'seatTaken');
@@ -105,8 +105,8 @@ spec('the seat of whoever is logged in', (it) => {
     );
   });
 
-  it('is found however the name of the account was typed with the call-taker', async () => {
-    const panel = await openHouse();
+  it("is found regardless of the letter case of the agent's linked account name", async () => {
+    const panel = await openPanelWithAgent();
     const directory = EMPTY_CONTROL['directory'] as object;
     const own = {
       id: '1001',
@@ -116,15 +116,15 @@ spec('the seat of whoever is logged in', (it) => {
       language: 'zh',
       account: 'Someone-0',
     };
-    panel.answers.set('directory', { ...directory, callTakers: [own] });
+    panel.answers.set('directory', { ...directory, agents: [own] });
     await panel.live.refreshDirectory();
-    const cookie = await panel.logIn(['callTaker'], ['reception']);
+    const cookie = await panel.logIn(['agent'], ['reception']);
     assert.is((await send(panel, cookie, ['POST', '/api/seat'], { kind: 'ready' }))[0], 200);
   });
 
-  it('shows who is on the line there, also of a department that the account does not see', async () => {
-    const panel = await openHouse();
-    const cookie = await panel.logIn(['callTaker'], ['reception']);
+  it('shows its current call even if the account cannot see that department', async () => {
+    const panel = await openPanelWithAgent();
+    const cookie = await panel.logIn(['agent'], ['reception']);
     const answer = await panel.server.inject({ url: '/api/live', headers: panel.headers(cookie) });
     assert.equal(
       answer.json<{ calls: { callId: string }[] }>().calls.map(({ callId }) => callId),
@@ -133,33 +133,33 @@ spec('the seat of whoever is logged in', (it) => {
   });
 });
 
-spec('call-takers and seats', (it) => {
-  it('are changed by call control, and no PIN is in an answer or the audit', async () => {
-    const panel = await openHouse();
+spec('agents and seats', (it) => {
+  it('are changed through call control, and PINs never appear in responses or the audit log', async () => {
+    const panel = await openPanelWithAgent();
     const cookie = await panel.logIn(['operations']);
     const body = { name: '王芳', pin: '47114711', departments: ['reception'], skills: [], language: 'zh' };
-    const [status, text] = await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], body);
+    const [status, text] = await send(panel, cookie, ['POST', '/api/people/agents/1001'], body);
     assert.equal([status, text], [200, '{"done":true}']);
-    const order = panel.orders.find(({ method }) => method === 'changePeople');
-    assert.match(JSON.stringify(order?.params), /"kind":"putCallTaker".*"pin":"47114711"/);
+    const command = panel.orders.find(({ method }) => method === 'changeStaff');
+    assert.match(JSON.stringify(command?.params), /"kind":"putAgent".*"pin":"47114711"/);
     assert.not.match(JSON.stringify([panel.store.entries, panel.logged]), /47114711/);
-    const [bad, said] = await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], {
+    const [bad, said] = await send(panel, cookie, ['POST', '/api/people/agents/1001'], {
       ...body,
       pin: '12',
     });
     assert.is(bad, 400);
     assert.match(said, /Give a PIN of 4 to 16 digits/);
-    assert.is((await send(panel, cookie, ['DELETE', '/api/people/call-takers/x']))[0], 400);
+    assert.is((await send(panel, cookie, ['DELETE', '/api/people/agents/x']))[0], 400);
   });
 });
 
-spec('the account of a call-taker', (it) => {
-  it('may be one of the hospital, whatever its names look like', async () => {
-    const panel = await openHouse();
+spec("agent's linked account", (it) => {
+  it('accepts the name formats of enterprise directory accounts', async () => {
+    const panel = await openPanelWithAgent();
     const cookie = await panel.logIn(['operations']);
     const save = async (account: string): Promise<number> => {
       const body = { name: '王芳', departments: [], skills: [], language: 'zh', account };
-      return (await send(panel, cookie, ['POST', '/api/people/call-takers/1001'], body))[0];
+      return (await send(panel, cookie, ['POST', '/api/people/agents/1001'], body))[0];
     };
     for (const account of ['li.wei@hospital.example', '王芳', 'Li Wei', 'x'.repeat(128)])
       assert.is(await save(account), 200, account);
@@ -167,8 +167,8 @@ spec('the account of a call-taker', (it) => {
   });
 });
 
-spec('recordings of prompts', (it) => {
-  it('are taken as sound alone, and no longer than the relay plays them', async () => {
+spec('prompt uploads', (it) => {
+  it('must be WAV audio within the size that rtpengine plays', async () => {
     const panel = await openPanel();
     const headers = { ...panel.headers(await panel.logIn(['operations'])), 'content-type': 'audio/wav' };
     const ask = async (payload: Buffer, type = 'audio/wav'): Promise<number> =>
@@ -186,7 +186,7 @@ spec('recordings of prompts', (it) => {
     assert.is(await ask(Buffer.from('x'), 'audio/mpeg'), 415);
   });
 
-  it('are taken nowhere else, and no form is larger than a form', async () => {
+  it('are rejected on other routes, which have a smaller body limit', async () => {
     const { server, headers } = await openPanel();
     const ask = async (payload: Buffer | object, type: string): Promise<readonly [number, number]> => {
       const asked = { method: 'POST', url: '/api/session', payload } as const;

@@ -1,8 +1,8 @@
-import type { CallRecord } from '../../../../../cluster/store/cdr/cdr-read-port.js';
+import type { Cdr } from '../../../../../cluster/store/cdr/cdr-read-port.js';
 import { CallsCsv } from '../../../../../web-admin/features/calls/calls-csv.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-const CALL: CallRecord = {
+const CALL: Cdr = {
   callId: 'c1',
   node: 'a',
   generation: 1,
@@ -18,28 +18,28 @@ const CALL: CallRecord = {
   waitedMs: 1499,
   talkedMs: null,
   seat: null,
-  callTaker: null,
+  agent: null,
   endReason: null,
   mos: null,
   recording: null,
   disposition: null,
 };
 
-function renderCsv(calls: readonly CallRecord[], zone: string, isWhole = true): string {
+function renderCsv(calls: readonly Cdr[], zone: string, isWhole = true): string {
   const csv = new CallsCsv(zone);
   csv.add(calls);
   return csv.end(isWhole);
 }
 
-const rowOf = (call: Partial<CallRecord>): string =>
+const rowOf = (call: Partial<Cdr>): string =>
   renderCsv([{ ...CALL, ...call }], 'Asia/Shanghai').split('\r\n')[1] ?? '';
 
-spec('records for a spreadsheet', (it) => {
-  it("have the hospital's own time, and whole seconds", () => {
+spec('CDR CSV export', (it) => {
+  it("uses the hospital's time zone and whole seconds", () => {
     assert.is(rowOf({}), 'c1,a,inbound,2027-01-15 16:00:00,,,139,010,reception,false,,,1,,,');
   });
 
-  it('begin with a mark by which Chinese is read right, and with the names of the columns', () => {
+  it('starts with a byte order mark and the column names, and notes truncation', () => {
     assert.match(renderCsv([], 'UTC'), /^\ufeffcall,node,direction,opened,/);
     assert.match(
       renderCsv([CALL], 'UTC', false),
@@ -47,7 +47,7 @@ spec('records for a spreadsheet', (it) => {
     );
   });
 
-  it('read the rules of the zone once for the whole file, which takes longer than a thousand cells', (t) => {
+  it('creates the expensive time zone formatter only once per file', (t) => {
     const { DateTimeFormat } = Intl;
     let made = 0;
     Intl.DateTimeFormat = new Proxy(DateTimeFormat, {
@@ -63,12 +63,12 @@ spec('records for a spreadsheet', (it) => {
     assert.is(made, 1);
   });
 
-  it('are no formulas, whatever a caller calls himself', () => {
+  it('neutralises spreadsheet formulas in the caller ID', () => {
     for (const caller of ['=1+1', '+8613900000000', '-1', '@x', '\tx'])
       assert.ok(rowOf({ caller }).includes(`'${caller}`), caller);
   });
 
-  it('keep a comma, a quote and a line break in their cell', () => {
+  it('quotes commas, quotation marks and line breaks', () => {
     const text = renderCsv([{ ...CALL, disposition: 'a,"b"\nc' }], 'UTC');
     assert.ok(text.includes('"a,""b""\nc"'));
   });

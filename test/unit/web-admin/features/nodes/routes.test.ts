@@ -1,8 +1,8 @@
-/** Orders that operations give to nodes: whoever has to obey is asked, and the audit has it. */
+/** Tests operator commands: each must reach the responsible node and be recorded in the audit log. */
 import { openPanel, type OpenedPanel } from '../../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-async function order(panel: OpenedPanel, url: string, payload?: object): Promise<readonly unknown[]> {
+async function sendCommand(panel: OpenedPanel, url: string, payload?: object): Promise<readonly unknown[]> {
   const headers = panel.headers(await panel.logIn(['operations']));
   const before = panel.orders.length;
   const { statusCode } = await panel.server.inject({
@@ -25,8 +25,8 @@ async function openWatching(): Promise<OpenedPanel> {
 const auditOf = ({ store }: OpenedPanel): readonly unknown[] =>
   store.entries.map(({ action, subject, outcome }) => [action, subject, outcome]);
 
-spec('whoever takes care of a caller who waits to be called back', (it) => {
-  it('has him called no more, and is in the audit unless somebody was quicker', async () => {
+spec('ending a callback request', (it) => {
+  it('stops further callback attempts, and is audited unless the request had already ended', async () => {
     const panel = await openPanel();
     panel.answers.set('queue', [
       {
@@ -53,16 +53,16 @@ spec('whoever takes care of a caller who waits to be called back', (it) => {
   });
 });
 
-spec('an order of the Nodes page', (it) => {
-  it('moves an address: its holder is asked', async () => {
+spec('node commands', (it) => {
+  it("send an address move to the address's current owner", async () => {
     const panel = await openWatching();
     const asked = { service: 'node', method: 'move', params: { home: 'a' } };
-    assert.equal(await order(panel, '/api/addresses/a/move'), [200, asked]);
+    assert.equal(await sendCommand(panel, '/api/addresses/a/move'), [200, asked]);
     assert.equal(auditOf(panel), [['addressMoved', 'a', 'done']]);
-    assert.equal(await order(panel, '/api/addresses/b/move'), [404], 'nobody holds it');
+    assert.equal(await sendCommand(panel, '/api/addresses/b/move'), [404], 'the address has no owner');
   });
 
-  it('drains a node and opens it again: its own call control is asked, here or there', async () => {
+  it("send drain and undrain to the target node's call control, local or remote", async () => {
     const panel = await openWatching();
     const asked = (service: string, isDraining: boolean) => ({
       service,
@@ -70,7 +70,7 @@ spec('an order of the Nodes page', (it) => {
       params: { isDraining },
     });
     const drain = (node: string, isDraining: boolean): Promise<readonly unknown[]> =>
-      order(panel, `/api/nodes/${node}/drain`, { isDraining });
+      sendCommand(panel, `/api/nodes/${node}/drain`, { isDraining });
     assert.equal(await drain('a', true), [200, asked('calls', true)]);
     assert.equal(await drain('b', true), [200, asked('b calls', true)]);
     assert.equal(await drain('b', false), [200, asked('b calls', false)]);

@@ -1,9 +1,9 @@
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { WAV_RATE, writeWav } from '../../../../../ops/prompts/wav.js';
-import { PromptBook } from '../../../../../web-admin/features/prompts/prompt-store.js';
+import { PromptStore } from '../../../../../web-admin/features/prompts/prompt-store.js';
 import type { RecordingFolderPort } from '../../../../../web-admin/features/prompts/recording-folder.js';
-import { FakeConfigurationDocuments } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
 import { writePcmWav } from '../../../../support/pcm-wav.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 
@@ -26,21 +26,21 @@ class FakeFolder implements RecordingFolderPort {
     this.times.set(sha256, this.nowMs);
   };
   remove = async (sha256: string): Promise<void> => void this.files.delete(sha256);
-  cameAtMs = async (sha256: string): Promise<number> => this.times.get(sha256) ?? 0;
+  storedAtMs = async (sha256: string): Promise<number> => this.times.get(sha256) ?? 0;
   readIndex = async (): Promise<Readonly<Record<string, string>>> => this.index;
   writeIndex = async (index: Readonly<Record<string, string>>): Promise<void> => void (this.index = index);
 }
 
-/** One node of a site whose panels ask each other. */
+/** One node of a site whose panels fetch recordings from each other. */
 class Node {
   readonly folder = new FakeFolder();
   readonly clock = new FakeClock();
-  readonly book: PromptBook;
+  readonly book: PromptStore;
 
-  constructor(documents: FakeConfigurationDocuments, fetch: (sha256: string) => Promise<Buffer | undefined>) {
+  constructor(documents: FakeConfigVersions, fetch: (sha256: string) => Promise<Buffer | undefined>) {
     this.folder.nowMs = this.clock.wallMs();
     const built = { ...GREETING, text: '您好', bytes: BUILT_IN.length, ms: 1000, recording: null };
-    this.book = new PromptBook({
+    this.book = new PromptStore({
       builtIn: {
         list: async () => [built],
         find: async ({ name }) => (name === 'greeting' ? BUILT_IN : undefined),
@@ -56,71 +56,75 @@ class Node {
   heard = async (): Promise<Buffer | undefined> => this.book.find(GREETING);
 }
 
-spec('recordings in the place of prompts', (it) => {
-  it('are heard at the node that got one, and at the other once it has all of it', async () => {
-    const documents = new FakeConfigurationDocuments();
+spec('custom prompt recordings', (it) => {
+  it('play at once on the node that received them, and on another node once fully fetched', async () => {
+    const documents = new FakeConfigVersions();
     let isCut = true;
     const a = new Node(documents, async () => undefined);
     const b = new Node(documents, async (sha256) => (isCut ? undefined : a.book.findRecording(sha256)));
     await a.book.replace(GREETING, writePcmWav(levelOf(5000)), 'li.na');
-    assert.equal(await a.heard(), wavOf(5000), 'as the relay opens it at once');
+    assert.equal(
+      await a.heard(),
+      wavOf(5000),
+      'the file is converted to the format that rtpengine plays directly',
+    );
     assert.is((await a.book.list())[0]?.recording?.by, 'li.na');
-    await b.book.look();
+    await b.book.sync();
     assert.equal([await b.heard(), b.book.awaited], [BUILT_IN, [KEY]]);
     isCut = false;
-    await b.book.look();
+    await b.book.sync();
     assert.equal([await b.heard(), b.book.awaited], [wavOf(5000), []]);
   });
 
-  it('stay until the next one is here: nobody hears half of it, or nothing', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('keep playing until their replacement has arrived intact', async () => {
+    const documents = new FakeConfigVersions();
     const a = new Node(documents, async () => undefined);
     let travels: Buffer | undefined;
     const b = new Node(documents, async (sha256) => travels ?? a.book.findRecording(sha256));
     await a.book.replace(GREETING, wavOf(5000), 'li.na');
-    await b.book.look();
+    await b.book.sync();
     await a.book.replace(GREETING, wavOf(6000), 'li.na');
     travels = wavOf(6000).subarray(0, 400);
-    await b.book.look();
+    await b.book.sync();
     assert.equal([await b.heard(), b.book.awaited], [wavOf(5000), [KEY]]);
     travels = undefined;
-    await b.book.look();
+    await b.book.sync();
     assert.equal(await b.heard(), wavOf(6000));
   });
 
-  it('are refused when the relay could not play them, and when the store does not take it: then all is as before', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('are rejected without any change if rtpengine cannot play them or the store write fails', async () => {
+    const documents = new FakeConfigVersions();
     const { book, heard } = new Node(documents, async () => undefined);
     await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /no WAV file/);
     await assertRejects(book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'), /no prompt/);
     documents.isAway = true;
     await assertRejects(book.replace(GREETING, wavOf(5000), 'li.na'), /did not answer/);
-    await book.look();
+    await book.sync();
     assert.equal(await heard(), BUILT_IN);
   });
 
-  it('are heard without a store, and give way to the built-in one when somebody says so', async () => {
-    const documents = new FakeConfigurationDocuments();
+  it('play without the store, and can be reset to the built-in prompt', async () => {
+    const documents = new FakeConfigVersions();
     const { book, heard, folder, clock } = new Node(documents, async () => undefined);
     await book.replace(GREETING, wavOf(5000), 'li.na');
     documents.isAway = true;
-    await book.look();
+    await book.sync();
     assert.equal(await heard(), wavOf(5000));
     documents.isAway = false;
     await book.reset(GREETING, 'li.na');
     assert.equal([await heard(), folder.index, folder.files.size], [BUILT_IN, {}, 1]);
     await clock.advance(601_000);
-    await book.look();
-    assert.is(folder.files.size, 0, 'what nobody hears any more is gone');
+    await book.sync();
+    assert.is(folder.files.size, 0, 'the unused recording is deleted');
   });
 
-  it('stay when the store is empty, as it is before a new node has joined', async () => {
-    const node = new Node(new FakeConfigurationDocuments(), async () => undefined);
+  it('are kept when the store is empty, as it is before a new node has joined', async () => {
+    const node = new Node(new FakeConfigVersions(), async () => undefined);
     await node.folder.put('0'.repeat(64), wavOf(5000));
     node.folder.index = { [KEY]: '0'.repeat(64) };
     await node.book.start();
     node.book.stop();
-    await node.book.look();
+    await node.book.sync();
     assert.equal(await node.heard(), wavOf(5000));
   });
 });

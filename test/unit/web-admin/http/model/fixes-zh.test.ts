@@ -1,4 +1,4 @@
-/** Whoever works in Chinese is told in Chinese what to write instead, at each field. */
+/** Checks that every field validation hint has a Chinese translation. */
 import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '../../../../../firmware-config/defaults/example-telephony.js';
@@ -7,9 +7,9 @@ import { parseRouting } from '../../../../../firmware-config/load/parse-routing.
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseTelephony } from '../../../../../firmware-config/load/parse-telephony.js';
 import type { Problem } from '../../../../../firmware-config/validate/problems.js';
-import { RoutingDocumentSchema } from '../../../../../firmware-config/schema/routing.js';
+import { RoutingConfigSchema } from '../../../../../firmware-config/schema/routing.js';
 import { SettingsSchema } from '../../../../../firmware-config/schema/settings.js';
-import { CallTakerSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
+import { AgentSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
 import { isOperatingError } from '../../../../../cluster/base/errors.js';
 import { CONTRACT } from '../../../../../web-admin/http/contract.js';
 import { fixInChinese } from '../../../../../web-admin/http/model/fixes-zh.js';
@@ -24,7 +24,7 @@ function* descriptionsOf(schema: unknown): Generator<string> {
 
 function untranslated(fixes: Iterable<string>): readonly string[] {
   const all = [...new Set(fixes)];
-  assert.ok(all.length > 0, 'there is something to translate');
+  assert.ok(all.length > 0, 'there are hints to translate');
   return all.filter((fix) => !/[\u4e00-\u9fff]/.test(fixInChinese(fix) ?? ''));
 }
 
@@ -38,21 +38,21 @@ function problemsOf(parse: () => unknown): readonly Problem[] {
   return [];
 }
 
-spec('what to write instead, in Chinese', (it) => {
-  it('is there for every field of a request', () => {
-    // Answers are not checked for anybody to read.
+spec('Chinese validation hints', (it) => {
+  it('exist for every request field', () => {
+    // Response schemas never produce hints for users.
     const asked = Object.values(CONTRACT).map((endpoint) => ({ ...endpoint, response: undefined }));
     assert.equal(untranslated(descriptionsOf(asked)), []);
   });
 
-  it('is there for every field of the documents that people change', () => {
+  it('exist for every field of the editable configurations', () => {
     assert.equal(
-      untranslated(descriptionsOf([RoutingDocumentSchema, SeatSchema, CallTakerSchema, SettingsSchema])),
+      untranslated(descriptionsOf([RoutingConfigSchema, SeatSchema, AgentSchema, SettingsSchema])),
       [],
     );
   });
 
-  it('is there for what only the whole of a document shows', () => {
+  it('exist for cross-field validation errors', () => {
     const [department, ...departments] = exampleRouting.departments;
     const [number, ...numbers] = exampleRouting.numbers;
     const found = [
@@ -93,7 +93,7 @@ spec('what to write instead, in Chinese', (it) => {
     assert.equal(untranslated(found.map(({ fix }) => fix)), []);
   });
 
-  it('keeps names and numbers', () => {
+  it('preserve names and numbers', () => {
     assert.is(fixInChinese('Name one of a, b, or leave it out.'), '请从 a, b 中选择，或留空。');
     assert.is(fixInChinese('Say something else.'), undefined);
   });

@@ -1,10 +1,13 @@
 import { decideWallQueues } from '../../../../../web-admin/site-state/model/decide-wall-queues.js';
-import type { PictureQueue } from '../../../../../web-admin/site-state/site-snapshot.js';
+import type { SnapshotQueue } from '../../../../../web-admin/site-state/site-snapshot.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** @param changes by the number of the department */
-function queuesOf(count: number, changes: Readonly<Record<number, Partial<PictureQueue>>> = {}) {
-  return Array.from({ length: count }, (_, number): PictureQueue => ({
+/**
+ * Returns `count` idle queues.
+ * @param changes Overrides, keyed by department index.
+ */
+function queuesOf(count: number, changes: Readonly<Record<number, Partial<SnapshotQueue>>> = {}) {
+  return Array.from({ length: count }, (_, number): SnapshotQueue => ({
     departmentId: `d${String(number)}`,
     waiting: 0,
     emergencies: 0,
@@ -17,17 +20,17 @@ function queuesOf(count: number, changes: Readonly<Record<number, Partial<Pictur
   }));
 }
 
-function idsOf(queues: readonly PictureQueue[]): readonly string[] {
+function idsOf(queues: readonly SnapshotQueue[]): readonly string[] {
   return queues.map(({ departmentId }) => departmentId);
 }
 
-spec('queues on the wall', (it) => {
-  it('are all there, each in its place, as long as there is room', () => {
+spec('wall board queues', (it) => {
+  it('are all shown in their configured order when they fit', () => {
     const queues = queuesOf(10, { 9: { waiting: 1, emergencies: 1, oldestWallMs: 5 } });
     assert.equal(decideWallQueues(queues), { shown: queues, others: { count: 0, waiting: 0 } });
   });
 
-  it('of thirty departments are those with emergencies, then those where somebody waits longest', () => {
+  it('are ranked by emergencies, then by longest wait, when there are too many', () => {
     const { shown, others } = decideWallQueues(
       queuesOf(30, {
         7: { waiting: 2, oldestWallMs: 20 },
@@ -39,7 +42,7 @@ spec('queues on the wall', (it) => {
     assert.equal(others, { count: 21, waiting: 0 });
   });
 
-  it('that have no card are counted with their callers', () => {
+  it('are summarised with their waiting callers when they get no card', () => {
     const waiting = Object.fromEntries(
       Array.from({ length: 12 }, (_, number) => [number, { waiting: 3, oldestWallMs: 100 - number }]),
     );

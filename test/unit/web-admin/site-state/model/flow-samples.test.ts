@@ -7,8 +7,8 @@ import { assert, spec } from '../../../../support/spec.js';
 
 const at = (atMs: number): FlowSample => ({ atMs, calls: 3, waiting: 1 });
 
-spec('the chart of calls', (it) => {
-  it('has no line through a time of which nobody has heard', () => {
+spec('call chart samples', (it) => {
+  it('leave a gap for a period without data', () => {
     const samples = [at(0), at(2000), at(4500), at(60_000)].reduce(addSample, []);
     assert.equal(
       samples.map(({ atMs, calls }) => [atMs, Number.isNaN(calls)]),
@@ -22,7 +22,7 @@ spec('the chart of calls', (it) => {
     );
   });
 
-  it('shows the last quarter of an hour', () => {
+  it('cover the last 15 minutes', () => {
     const samples = Array.from({ length: SAMPLES_MAX + 9 }, (_, index) => at(index * 2000)).reduce(
       addSample,
       [],

@@ -6,9 +6,9 @@ import {
 import { assert, spec } from '../../../../support/spec.js';
 
 const START = 1_800_000_000_000;
-/** The nodes' clock is an hour ahead of the desk's. */
+/** The nodes' clock is an hour ahead of the browser's. */
 const AHEAD = 3_600_000;
-const LOOK_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 class FakeStream implements PageStream {
   isRefused = false;
@@ -55,11 +55,11 @@ class Desk {
     return this.streams.filter(({ isClosed }) => !isClosed).length;
   }
 
-  /** Nobody says anything meanwhile. */
+  /** Advances time without any stream events. */
   wait(ms: number): void {
-    for (let passedMs = 0; passedMs < ms; passedMs += LOOK_MS) {
-      this.nowMs += LOOK_MS;
-      this.link.look();
+    for (let passedMs = 0; passedMs < ms; passedMs += POLL_INTERVAL_MS) {
+      this.nowMs += POLL_INTERVAL_MS;
+      this.link.poll();
     }
   }
 
@@ -68,8 +68,8 @@ class Desk {
   }
 }
 
-spec('the way of a page to the panel', (it) => {
-  it('is lost when the first stream never opens, and is tried again and again', () => {
+spec('page connection to the panel', (it) => {
+  it('is lost when the first stream never opens, and keeps retrying', () => {
     const desk = new Desk();
     desk.wait(3000);
     assert.is(desk.link.state.link, 'opening');
@@ -82,7 +82,7 @@ spec('the way of a page to the panel', (it) => {
     assert.equal([desk.link.state.link, desk.link.state.picture?.node], ['open', 'a']);
   });
 
-  it('is lost after three seconds of silence, since the last word by the clock of the nodes', () => {
+  it('is lost after three seconds of silence, dated from the last event in node time', () => {
     const desk = new Desk();
     desk.show('a');
     desk.wait(2000);
@@ -97,7 +97,7 @@ spec('the way of a page to the panel', (it) => {
     assert.equal([desk.link.state.link, desk.link.state.servedBefore], ['open', 'a']);
   });
 
-  it('tells which node served before for some minutes, and no longer', () => {
+  it('remembers the previous serving node for a few minutes only', () => {
     const desk = new Desk();
     desk.show('a');
     desk.show('b');
@@ -107,35 +107,35 @@ spec('the way of a page to the panel', (it) => {
     assert.is(desk.link.state.servedBefore, undefined);
   });
 
-  it('is lost, too, when the node dies at the moment at which the stream has ended with its token', () => {
+  it('is lost when the node fails just as the stream ends with an expired token', () => {
     const desk = new Desk();
     desk.show('a');
     desk.stream.say('over', 0);
-    assert.ok(desk.link.state.isRefused, 'whoever knows of the session is asked');
+    assert.ok(desk.link.state.isRefused, 'a session check is requested');
     desk.link.reopen();
     assert.equal([desk.link.state.isRefused, desk.link.state.link], [false, 'open']);
     desk.wait(3500);
     assert.equal([desk.link.state.link, desk.link.state.heardAtWallMs], ['lost', START + AHEAD]);
   });
 
-  it('goes on being tried while nobody answers whether there is a session', () => {
+  it('keeps retrying while the session check gets no response', () => {
     const desk = new Desk();
     desk.show('a');
     desk.stream.say('over', 0);
     desk.wait(4000);
     assert.equal([desk.link.state.link, desk.streams.length], ['lost', 2]);
     desk.link.reopen();
-    assert.is(desk.streams.length, 2, 'it is open already');
+    assert.is(desk.streams.length, 2, 'the stream is already open');
   });
 
-  it('has the session asked for when a node refuses the stream', () => {
+  it('requests a session check when a node rejects the stream', () => {
     const desk = new Desk();
     desk.stream.isRefused = true;
     desk.wait(1000);
     assert.ok(desk.link.state.isRefused);
   });
 
-  it('is lost rather than live when the clock of the desk is set back', () => {
+  it("is treated as lost when the browser's clock is set back", () => {
     const desk = new Desk();
     desk.show('a');
     desk.nowMs -= 600_000;
@@ -144,8 +144,8 @@ spec('the way of a page to the panel', (it) => {
   });
 });
 
-spec('a page that nobody sees', (it) => {
-  it('gives its stream back after half a minute, and shows nothing old as live when it is seen again', () => {
+spec('hidden page', (it) => {
+  it('closes its stream after 30 seconds, and does not show stale data as live when visible again', () => {
     const desk = new Desk();
     const beat = (seconds: number): void => {
       for (let second = 0; second < seconds; second += 1) {
@@ -156,13 +156,13 @@ spec('a page that nobody sees', (it) => {
     desk.show('a');
     desk.isSeen = false;
     beat(29);
-    assert.is(desk.open, 1, 'whoever only looks something up keeps it');
+    assert.is(desk.open, 1, 'a brief tab switch keeps the stream');
     beat(2);
     assert.is(desk.open, 0);
     desk.wait(60_000);
-    assert.is(desk.streams.length, 1, 'nothing is opened behind his back');
+    assert.is(desk.streams.length, 1, 'no stream is opened while the page is hidden');
     desk.isSeen = true;
-    desk.link.look();
+    desk.link.poll();
     assert.equal([desk.open, desk.link.state.link], [1, 'opening']);
     desk.show('a');
     assert.is(desk.link.state.link, 'open');

@@ -1,4 +1,4 @@
-/** Random days at a site: what must hold whatever happens. */
+/** Property tests: invariants of the ACD over randomly simulated days. */
 import { compareEntries } from '../../../../../../appliance/call-control/acd/model/queue-order.js';
 import type { QueueEntry } from '../../../../../../appliance/call-control/acd/model/queue-entry.js';
 import { isFree } from '../../../../../../appliance/call-control/acd/model/seat.js';
@@ -14,7 +14,7 @@ class Day {
   readonly bench: QueueBench;
   readonly rng: Rng;
   readonly arrived = new Set<string>();
-  /** How it ended, each call once. */
+  /** How each call ended; a call may end only once. */
   readonly ended = new Map<string, string>();
   #effectsSeen = 0;
 
@@ -45,7 +45,7 @@ class Day {
       () => ringing.length > 0 && bench.accept(rng.pick(ringing)),
       () => ringing.length > 0 && bench.accept(rng.pick(ringing)),
       () => ringing.length > 0 && bench.refuse(rng.pick(ringing)),
-      () => ringing.length > 0 && bench.missWord(rng.pick(ringing)),
+      () => ringing.length > 0 && bench.reportNoResponse(rng.pick(ringing)),
       () => bench.pass(rng.pick([10, 1000, 5000, 30_000])),
       () => this.#leave(callId),
       () => rng.integer(0, 4) === 0 && bench.do({ kind: 'emergencyRaised', callId, trigger: 'key' }),
@@ -53,7 +53,7 @@ class Day {
     ];
     bench.nowMs += rng.integer(0, 50);
     rng.pick(acts)();
-    // Time has passed, also where nothing happened.
+    // Time advances on every step, even one without an event.
     bench.do({ kind: 'tick' });
     this.#noteEnds();
   }
@@ -104,17 +104,21 @@ class Day {
 function check({ bench, arrived, ended }: Day): void {
   const { entries, seats, settings: rules } = bench.state;
   for (const callId of arrived) {
-    assert.is(Number(callId in entries) + Number(ended.has(callId)), 1, `${callId} is here once`);
+    assert.is(
+      Number(callId in entries) + Number(ended.has(callId)),
+      1,
+      `${callId} is either queued or ended`,
+    );
   }
   const ringing = Object.values(entries).flatMap(({ offer }) => offer?.seatIds ?? []);
   assert.is(new Set(ringing).size, ringing.length, 'no seat rings for two calls');
-  assert.equal([...bench.rings.keys()].sort(), [...ringing].sort(), 'phones ring for what is offered');
+  assert.equal([...bench.rings.keys()].sort(), [...ringing].sort(), 'the ringing phones match the offers');
   const free = Object.values(seats).filter(
     (seat) => isFree(seat) && seat.dispatchNode === 'a' && !ringing.includes(seat.seatId),
   );
   const emergencies = Object.values(entries).filter(({ emergency }) => emergency !== undefined);
   for (const entry of emergencies.filter(({ offer }) => offer === undefined)) {
-    const willing = free.filter(({ seatId }) => (entry.passedOver[seatId] ?? 0) <= bench.nowMs);
+    const willing = free.filter(({ seatId }) => (entry.skippedUntil[seatId] ?? 0) <= bench.nowMs);
     assert.equal(
       willing,
       [],
@@ -132,25 +136,25 @@ function check({ bench, arrived, ended }: Day): void {
 function couldTake(entry: QueueEntry, seatId: string, { state, nowMs }: QueueBench): boolean {
   const seat = state.seats[seatId];
   if (seat === undefined || entry.offer !== undefined) return false;
-  const isPassedOver = (entry.passedOver[seatId] ?? 0) > nowMs;
+  const isPassedOver = (entry.skippedUntil[seatId] ?? 0) > nowMs;
   const isSkilled = entry.skills.every((skill) => (seat.skills[skill] ?? 0) > 0);
   return seat.departmentIds.includes(entry.departmentId) && isSkilled && !isPassedOver;
 }
 
-spec('the queues of a node, whatever happens', (it) => {
-  it('lose no caller, serve none twice, ring no seat twice and leave none idle', (t) => {
+spec('ACD properties', (it) => {
+  it('never loses a caller, serves one twice, rings a seat twice or leaves a usable seat idle', (t) => {
     for (let day = 0; day < 2; day += 1) {
       const played = new Day(t.rng);
-      // One day in a few hundred has few calls: it is a longer one.
+      // One day in a few hundred has too few calls, so it is extended.
       for (let step = 0; step < STEPS || (played.connected <= 20 && step < 2 * STEPS); step += 1) {
         played.step();
         check(played);
       }
-      assert.ok(played.connected > 20, 'it was a day with calls');
+      assert.ok(played.connected > 20, 'enough calls were connected');
     }
   });
 
-  it('serve by emergency, priority and arrival: whoever is offered a seat was the first who could take it', (t) => {
+  it('offers seats in queue order: by emergency, priority and arrival', (t) => {
     for (let day = 0; day < 20; day += 1) {
       const bench = new QueueBench({ departments: settings().departments });
       for (let call = 0; call < 30; call += 1) {
@@ -167,7 +171,7 @@ spec('the queues of a node, whatever happens', (it) => {
     }
   });
 
-  it('let nobody starve: after the stated time no later call of a higher priority goes first', (t) => {
+  it('prevents starvation: after the ageing bound no later call of higher priority goes first', (t) => {
     for (let day = 0; day < 50; day += 1) {
       const departments = { appointments: department({ maxWaitMs: 10_000_000 }) };
       const bench = new QueueBench({ departments, ageingMs: AGEING_MS });
@@ -181,7 +185,7 @@ spec('the queues of a node, whatever happens', (it) => {
     }
   });
 
-  it('are the same for both nodes: the same facts give the same order', (t) => {
+  it('produces the same order on both nodes from the same entries', (t) => {
     const calls = Array.from({ length: 60 }, (_, number) => ({
       callId: `c${String(number)}`,
       arrivedWallMs: t.rng.integer(0, 20) * 100,

@@ -4,7 +4,7 @@ import type { Seat } from '../../../../../../appliance/call-control/acd/model/se
 import { assert, spec } from '../../../../../support/spec.js';
 import { department, QueueBench, settings, START_MS } from './queue-bench.js';
 
-spec('a place whose caller is called back', (it) => {
+spec('ACD: a callback entry', (it) => {
   const callback = {
     number: '1',
     trunkId: 't',
@@ -15,7 +15,7 @@ spec('a place whose caller is called back', (it) => {
     dueWallMs: START_MS + 5000,
   } as const;
 
-  it('is served in its turn, but not before it is due', () => {
+  it('is served in queue order, but not before it is due', () => {
     const bench = new QueueBench();
     bench.arrive('k1', { callback });
     bench.nowMs += 10;
@@ -29,7 +29,7 @@ spec('a place whose caller is called back', (it) => {
     assert.is(bench.take(), 'connect c2 s1, offer k1 s2');
   });
 
-  it('has the pause between two attempts also when he is an emergency, and one seat rings first then', () => {
+  it('waits until it is due even as an emergency, and then rings one seat first', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady' });
@@ -42,7 +42,7 @@ spec('a place whose caller is called back', (it) => {
     assert.is(bench.take(), 'offer k1 s2');
   });
 
-  it('hears no announcement and knows no maximum wait, and is given up a day after he was due', () => {
+  it('gets no announcements or maximum wait, and expires a day after it was due', () => {
     const departments = { appointments: department({ announceEveryMs: 30_000, callbackAfterMs: 60_000 }) };
     const bench = new QueueBench({ departments });
     bench.arrive('k1', { callback });
@@ -54,7 +54,7 @@ spec('a place whose caller is called back', (it) => {
     assert.is(bench.take(), 'expired k1');
   });
 
-  it('leaves the only seat to others for a while when nobody answers there', () => {
+  it('releases the only seat to other calls for a while when it does not answer', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('k1', { callback });
@@ -65,7 +65,7 @@ spec('a place whose caller is called back', (it) => {
     assert.is(bench.state.seats['s1']?.unanswered, 0);
   });
 
-  it('goes before nobody once he is not called any more', () => {
+  it("does not count towards other callers' positions once it is given up", () => {
     const departments = { appointments: department({ announceEveryMs: 30_000 }) };
     const bench = new QueueBench({ departments });
     const dueWallMs = Number.MAX_SAFE_INTEGER;
@@ -75,7 +75,7 @@ spec('a place whose caller is called back', (it) => {
     assert.is(bench.take(), 'announce c1 1 ?');
   });
 
-  it('of the partner is asked for when it is due', () => {
+  it('on the partner is offered a seat when it is due', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.partnerCaller('k1', { callback });
@@ -85,8 +85,8 @@ spec('a place whose caller is called back', (it) => {
   });
 });
 
-spec('an ordinary call in a queue', (it) => {
-  it('rings at the seat that has been idle for longest', () => {
+spec('ACD: an ordinary call', (it) => {
+  it('rings the longest-idle seat', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.nowMs += 1;
@@ -99,7 +99,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.equal(bench.state.entries, {});
   });
 
-  it('waits when nobody is free, and is served in the order of arrival', () => {
+  it('waits when no seat is free and is served in arrival order', () => {
     const bench = new QueueBench();
     for (const callId of ['c1', 'c2', 'c3']) {
       bench.arrive(callId);
@@ -111,7 +111,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c1 s1, offer c2 s2');
   });
 
-  it('keeps its place when a seat is busy, and the seat goes behind the others', () => {
+  it('keeps its position when a seat is busy, and the seat moves behind the others', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.nowMs += 1;
@@ -124,43 +124,47 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c2 s1');
   });
 
-  it('leaves a phone that says nothing for the next seat, at which the next call rings as well', () => {
+  it('moves on from an unresponsive phone, which the next call also avoids', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.nowMs += 1;
     for (const seatId of ['s2', 's3']) bench.seat(seatId);
     bench.arrive('c1');
     bench.nowMs += 2000;
-    bench.missWord('s1');
+    bench.reportNoResponse('s1');
     assert.is(bench.take(), 'offer c1 s1, withdraw c1 s1 noAnswer, offer c1 s2');
     bench.arrive('c2');
     assert.is(bench.take(), 'offer c2 s3');
-    assert.is(bench.state.seats['s1']?.unanswered, 0, 'the phone was silent, not the call-taker');
+    assert.is(
+      bench.state.seats['s1']?.unanswered,
+      0,
+      'an unresponsive phone does not count as a missed call',
+    );
   });
 
-  it('goes on ringing at a phone that says nothing while there is no other, and may be taken there', () => {
+  it('keeps ringing an unresponsive phone while no other seat is free, and can be answered there', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
-    bench.missWord('s1');
+    bench.reportNoResponse('s1');
     assert.is(bench.take(), 'offer c1 s1, ignored offerUnheard');
     bench.accept('s1');
     assert.is(bench.take(), 'connect c1 s1');
   });
 
-  it('goes to a seat of the partner when our phone says nothing', () => {
+  it('goes to a seat of the partner when the local phone does not respond', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
     bench.partnerSeat('s2');
     bench.do({ kind: 'partnerSynced' });
-    bench.missWord('s1');
+    bench.reportNoResponse('s1');
     assert.is(bench.take(), 'offer c1 s1, withdraw c1 s1 noAnswer');
     bench.do({ kind: 'partnerAsks', callId: 'c1', seatId: 's2' });
     assert.is(bench.take(), 'offer c1 s2');
   });
 
-  it('rings on at the only free seat, and goes to the next one as soon as there is one', () => {
+  it('keeps ringing the only free seat and moves on as soon as another is free', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -173,7 +177,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'withdraw c1 s1 noAnswer, offer c1 s2, offer c2 s1');
   });
 
-  it('leaves the only free seat when it has waited for too long', () => {
+  it('leaves the only free seat when the maximum wait is reached', () => {
     const departments = {
       appointments: department({ maxWaitMs: 30_000, overflowTo: 'fever', announceEveryMs: 25_000 }),
       fever: department({ departmentId: 'fever', maxWaitMs: 30_000 }),
@@ -185,7 +189,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c1 s1, announce c1 1 ?, withdraw c1 s1 noAnswer, overflowed c1 fever');
   });
 
-  it('takes a seat out that is silent again and again while others are free, until its call-taker is ready again', () => {
+  it('sets a seat to not ready after repeated misses while others are free, until its agent goes ready', () => {
     const bench = new QueueBench();
     for (const seatId of ['s1', 's2']) bench.seat(seatId);
     bench.arrive('c1');
@@ -193,12 +197,12 @@ spec('an ordinary call in a queue', (it) => {
     assert.ok(bench.take().endsWith('withdraw c1 s1 noAnswer, silent s1, offer c1 s2'));
     assert.equal(bench.state.seats['s1']?.reason, 'noAnswer');
     bench.pass(100_000);
-    assert.is(bench.take(), '', 'it is the only one now');
+    assert.is(bench.take(), '', 'the remaining seat is the only one');
     bench.seat('s1');
     assert.is(bench.take(), 'withdraw c1 s2 noAnswer, silent s2, offer c1 s1');
   });
 
-  it('leaves the seat that has taken it as it is, when that says as well that it talks', () => {
+  it('leaves the answering seat unchanged when it also reports that it is talking', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -210,7 +214,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(state.seats, before.seats);
   });
 
-  it('takes a seat out whose phone refuses by itself, but not because somebody dials there', () => {
+  it('sets a seat to not ready when its phone keeps rejecting, but not while the agent is dialling', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     for (const callId of ['c1', 'c2', 'c3']) {
@@ -224,7 +228,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c1 s1, silent s1');
   });
 
-  it('that hangs up leaves no seat ringing', () => {
+  it('stops the seat ringing when the caller hangs up', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -235,20 +239,20 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c2 s1');
   });
 
-  it('rings at every seat of a department that rings all; who answers first has it', () => {
+  it('rings every seat of a ring-all department, and the first to answer gets it', () => {
     const departments = { appointments: department({ strategy: 'ringAll' }) };
     const bench = new QueueBench({ departments });
     for (const seat of ['s1', 's2', 's3']) bench.seat(seat);
     bench.arrive('c1');
     assert.is(bench.take(), 'offer c1 s1, offer c1 s2, offer c1 s3');
     bench.pass(100_000);
-    assert.is(bench.take(), '', 'nobody is taken out');
+    assert.is(bench.take(), '', 'no seat is set to not ready');
     bench.accept('s2');
     const others = 'withdraw c1 s1 answeredElsewhere, withdraw c1 s3 answeredElsewhere';
     assert.is(bench.take(), `${others}, connect c1 s2`);
   });
 
-  it('rings also at who becomes ready, or has refused it, while all others ring', () => {
+  it('also rings seats that become ready or declined earlier in a ring-all department', () => {
     const bench = new QueueBench({ departments: { appointments: department({ strategy: 'ringAll' }) } });
     bench.seat('s1');
     bench.arrive('c1');
@@ -263,7 +267,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c1 s2');
   });
 
-  it('goes to the best of those who can, and waits for one who can', () => {
+  it('goes to the most skilled seat and waits for one with the required skill', () => {
     const bench = new QueueBench();
     bench.seat('s1', { skills: { cantonese: 1 } });
     bench.nowMs += 1;
@@ -277,7 +281,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c2 s3');
   });
 
-  it('goes to anybody when nobody at work can what it needs, and when it has waited for him for too long', () => {
+  it('drops skill requirements when no working agent has them or after overflowing', () => {
     const departments = {
       appointments: department({ maxWaitMs: 30_000, overflowTo: 'fever' }),
       fever: department({ departmentId: 'fever' }),
@@ -297,7 +301,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'overflowed c2 fever, offer c2 s3');
   });
 
-  it('is not kept waiting by one ahead of it that needs somebody else', () => {
+  it('is not blocked by an earlier call that needs a different skill', () => {
     const bench = new QueueBench();
     bench.seat('s2', { skills: { uyghur: 1 }, state: 'talking' });
     bench.arrive('c1', { skills: ['uyghur'] });
@@ -306,7 +310,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'offer c2 s1');
   });
 
-  it('overflows to another department with its old clock, and ends where there is none', () => {
+  it('overflows with its original waiting time, and expires if there is no overflow department', () => {
     const departments = {
       appointments: department({ maxWaitMs: 60_000, overflowTo: 'fever' }),
       fever: department({ departmentId: 'fever', maxWaitMs: 60_000 }),
@@ -320,11 +324,11 @@ spec('an ordinary call in a queue', (it) => {
     assert.is(bench.take(), 'expired c1');
   });
 
-  it('is told its place and the time, and offered a callback once', () => {
+  it('gets position and wait announcements and one callback offer', () => {
     const departments = { appointments: department({ announceEveryMs: 30_000, callbackAfterMs: 45_000 }) };
     const bench = new QueueBench({ departments });
     bench.seat('s1', { state: 'talking' });
-    // Who is on a break takes none of them.
+    // An agent on a break does not count towards the estimate.
     bench.seat('s2', { state: 'notReady' });
     bench.do({ kind: 'callHandled', departmentId: 'appointments', durationMs: 120_000 });
     bench.arrive('c1');
@@ -338,7 +342,7 @@ spec('an ordinary call in a queue', (it) => {
     assert.not.match(bench.take(), /offerCallback/);
   });
 
-  it('that moves to another department keeps its clock', () => {
+  it('keeps its waiting time when moved to another department', () => {
     const bench = new QueueBench();
     bench.arrive('c1', { departmentId: 'fever' });
     bench.nowMs += 50_000;
@@ -349,8 +353,8 @@ spec('an ordinary call in a queue', (it) => {
   });
 });
 
-spec('the order of a queue', (it) => {
-  it('puts the higher priority first, until the lower one has waited long enough', () => {
+spec('ACD: queue order', (it) => {
+  it('puts the higher priority first until the lower one has aged enough', () => {
     const bench = new QueueBench();
     bench.arrive('low');
     bench.nowMs += 59_000;
@@ -376,8 +380,8 @@ spec('the order of a queue', (it) => {
   });
 });
 
-spec('the reserve', (it) => {
-  it('is one for both nodes, and one for each while nothing links them', () => {
+spec('ACD: emergency reserve', (it) => {
+  it('is shared by both nodes, and per node while the link is down', () => {
     const bench = new QueueBench({ reserve: 1 });
     bench.seat('s1');
     bench.partnerSeat('s2');
@@ -388,7 +392,7 @@ spec('the reserve', (it) => {
     bench.refuse('s1');
     bench.partnerSeat('s2', { state: 'talking' });
     bench.arrive('c2');
-    assert.is(bench.take(), '', 'the last one is left');
+    assert.is(bench.take(), '', 'the last seat stays reserved');
     bench.partnerSeat('s2');
     assert.is(bench.take(), 'offer c2 s1');
     bench.refuse('s1');
@@ -398,8 +402,8 @@ spec('the reserve', (it) => {
   });
 });
 
-spec('an emergency', (it) => {
-  it('rings at once at the seat that ordinary calls have to leave free', () => {
+spec('ACD: an emergency', (it) => {
+  it('rings the reserved seat immediately', () => {
     const bench = new QueueBench({ reserve: 1 });
     bench.seat('s1');
     bench.arrive('c1');
@@ -408,7 +412,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e1 s1');
   });
 
-  it('rings everywhere after 5 s, at who is not ready as well, and outside after 15 s', () => {
+  it('rings all seats after 5 s, including those not ready, and the external number after 15 s', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady' });
@@ -429,7 +433,7 @@ spec('an emergency', (it) => {
     assert.match(bench.take(), /connect e1 s3$/);
   });
 
-  it('rings outside at once when no phone can ring, and not while a takeover brings the seats', () => {
+  it('rings the external number promptly when no phone can ring, but not during a takeover', () => {
     const bench = new QueueBench();
     bench.do({ kind: 'takingOver', isTakingOver: true });
     bench.seat('s1', { state: 'loggedOut' });
@@ -444,7 +448,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e1 s1');
   });
 
-  it('does not ring outside because a phone has refused it when there is another one', () => {
+  it('does not ring the external number after a rejection while another seat is available', () => {
     const bench = new QueueBench();
     for (const seatId of ['s1', 's2']) bench.seat(seatId);
     bench.arrive('e1', { trigger: 'number' });
@@ -454,22 +458,22 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e1 s1, offer e1 s2');
   });
 
-  it('rings outside again and again while that does not take it', () => {
+  it('keeps retrying the external number until it answers', () => {
     const bench = new QueueBench();
     bench.arrive('e1', { trigger: 'number' });
     bench.pass(15_000);
     assert.is(bench.take(), 'ringOutside e1');
     for (let times = 0; times < 3; times += 1) {
-      bench.do({ kind: 'emergencyUntaken', callId: 'e1' });
+      bench.do({ kind: 'emergencyExternalFailed', callId: 'e1' });
       assert.is(bench.take(), '');
       bench.pass(5000);
       assert.is(bench.take(), 'ringOutside e1');
     }
     bench.pass(60_000);
-    assert.is(bench.take(), '', 'it rings already');
+    assert.is(bench.take(), '', 'the external number is already ringing');
   });
 
-  it('takes a seat that rings for an ordinary call, which keeps its place', () => {
+  it('pre-empts a seat that is ringing for an ordinary call, which keeps its position', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -481,7 +485,7 @@ spec('an emergency', (it) => {
     assert.match(bench.take(), /offer c1 s2$/);
   });
 
-  it('that is raised in the queue passes everybody, and goes back to its place when that is undone', () => {
+  it('raised in the queue goes first, and returns to its position when undone', () => {
     const bench = new QueueBench();
     bench.arrive('c1');
     bench.nowMs += 1;
@@ -493,7 +497,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'withdraw c2 s1 escalated, offer c1 s1');
   });
 
-  it('that rang everywhere leaves those who were on a break on their break', () => {
+  it('does not change the state of agents on a break after ringing all seats', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady', reason: 'lunch' });
@@ -510,7 +514,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), '');
   });
 
-  it('goes on ringing where it rings when it comes to ring everywhere', () => {
+  it('keeps ringing its first seat when it escalates to all seats', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('e1', { trigger: 'number' });
@@ -521,7 +525,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'connect e1 s1');
   });
 
-  it('that is raised while a seat rings goes on ringing there', () => {
+  it('raised while a seat is ringing keeps ringing that seat', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -532,7 +536,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'ringOutside c1');
   });
 
-  it('rings at once at everybody who is there when nobody is ready', () => {
+  it('rings all available seats immediately when none is ready', () => {
     const bench = new QueueBench();
     bench.seat('s1', { state: 'notReady' });
     bench.seat('s2', { state: 'wrapUp', takesEmergencies: false });
@@ -542,12 +546,12 @@ spec('an emergency', (it) => {
     bench.seat('s3');
     assert.is(bench.take(), 'offer e1 s3');
     bench.seat('s4', { state: 'wrapUp' });
-    assert.is(bench.take(), '', 'somebody is ready now');
+    assert.is(bench.take(), '', 'a ready seat is ringing now');
     bench.pass(5000);
     assert.is(bench.take(), 'offer e1 s4');
   });
 
-  it('rings everywhere also where ordinary calls ring, which keep their places', () => {
+  it('pre-empts ordinary calls when it rings all seats, and they keep their positions', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { takesEmergencies: false });
@@ -560,7 +564,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'withdraw e1 s2 answeredElsewhere, connect e1 s1, offer c1 s2');
   });
 
-  it('takes a seat that rings for an ordinary caller of the partner, who hears of it', () => {
+  it('pre-empts a seat that is ringing for an ordinary caller of the partner', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { takesEmergencies: false });
@@ -570,10 +574,10 @@ spec('an emergency', (it) => {
     bench.arrive('e1', { trigger: 'number' });
     assert.is(bench.take(), 'offer e1 s1');
     bench.arrive('e2', { trigger: 'number' });
-    assert.is(bench.take(), 'offer e2 s2', 'the first one rings for an emergency already');
+    assert.is(bench.take(), 'offer e2 s2', 'the first seat is already ringing for an emergency');
   });
 
-  it('that was answered and comes back rings where it would if nobody had answered it', () => {
+  it('resumes its escalation stage when it is re-enqueued after an answer', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady' });
@@ -581,7 +585,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e1 s1, offer e1 s2, ringOutside e1');
   });
 
-  it('does not ring first where nobody has answered the one before', () => {
+  it('does not first ring a seat that missed the previous emergency', () => {
     const bench = new QueueBench();
     for (const seat of ['s1', 's2', 's3']) {
       bench.seat(seat);
@@ -601,7 +605,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e3 s1, silent s1');
     bench.seat('s1', { state: 'notReady', reason: 'noAnswer' });
     bench.pass(60_000);
-    assert.is(bench.take(), 'ringOutside e3', 'it rings on');
+    assert.is(bench.take(), 'ringOutside e3', 'the seat keeps ringing');
     bench.accept('s1');
     assert.is(bench.take(), 'connect e3 s1');
   });
@@ -618,7 +622,7 @@ spec('an emergency', (it) => {
     assert.ok(offers >= 5 && offers <= 7, `${String(offers)} offers in 30 s`);
   });
 
-  it('rings at a seat that takes none when there is no other', () => {
+  it('rings a non-emergency seat when there is no other', () => {
     const bench = new QueueBench();
     bench.seat('s1', { takesEmergencies: false });
     bench.arrive('e1', { trigger: 'number' });
@@ -635,7 +639,7 @@ spec('an emergency', (it) => {
     assert.is(bench.take(), 'offer e1 s1, offer e1 s2');
   });
 
-  it('rings at a seat of the partner without asking when none of ours is free, and says what became of it', () => {
+  it("rings a partner's seat without asking when no local seat is free, and reports the outcome", () => {
     const bench = new QueueBench();
     bench.seat('s1', { dispatchNode: 'b' });
     bench.arrive('e1', { trigger: 'number' });
@@ -645,8 +649,8 @@ spec('an emergency', (it) => {
   });
 });
 
-spec('a caller of the partner', (it) => {
-  it('is asked for when one of our seats is free and he is first of all', () => {
+spec('ACD: a caller on the partner', (it) => {
+  it('is offered a free local seat when first in the queue', () => {
     const bench = new QueueBench();
     bench.partnerCaller('c1');
     bench.nowMs += 5;
@@ -657,7 +661,7 @@ spec('a caller of the partner', (it) => {
     assert.is(bench.take(), 'offer c2 s2');
   });
 
-  it('whose place is given to another seat leaves ours to the next', () => {
+  it('releases the local seat to the next caller when the partner declines it', () => {
     const bench = new QueueBench();
     bench.partnerCaller('c1');
     bench.nowMs += 5;
@@ -667,7 +671,7 @@ spec('a caller of the partner', (it) => {
     assert.is(bench.take(), 'askPartner c1 s1, offer c2 s1');
   });
 
-  it('that nobody answers for is asked for again, and our seat is not lost', () => {
+  it('is offered the seat again when the partner does not respond, and the seat is not lost', () => {
     const bench = new QueueBench();
     bench.partnerCaller('c1');
     bench.seat('s1');
@@ -678,7 +682,7 @@ spec('a caller of the partner', (it) => {
     assert.is(bench.take(), 'offer c2 s1');
   });
 
-  it('is ours when his media has come here, and stays ours whatever the partner still says', () => {
+  it("becomes local when the media moves here, ignoring the partner's later updates", () => {
     const bench = new QueueBench();
     bench.partnerCaller('c1');
     const entry = bench.state.entries['c1'];
@@ -691,22 +695,22 @@ spec('a caller of the partner', (it) => {
     assert.is(bench.take(), 'offer c1 s1');
   });
 
-  it('who is an emergency is left to his own node', () => {
+  it('is left to the partner if it is an emergency', () => {
     const bench = new QueueBench();
     bench.partnerCaller('e1', {
-      emergency: { sinceWallMs: START_MS, trigger: 'number', isOutsideRung: false },
+      emergency: { sinceWallMs: START_MS, trigger: 'number', isExternalRinging: false },
     });
     bench.seat('s1');
     bench.pass(20_000);
     assert.is(bench.take(), '');
   });
 
-  it('for whose emergency one of our seats rings takes it from our ordinary call', () => {
+  it('pre-empts a local ordinary call when its emergency rings that seat', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
     bench.take();
-    const emergency = { sinceWallMs: START_MS, trigger: 'number', isOutsideRung: false };
+    const emergency = { sinceWallMs: START_MS, trigger: 'number', isExternalRinging: false };
     const offer = { offerId: 'e1:1', seatIds: ['s1'], sinceWallMs: START_MS, deadlineWallMs: undefined };
     bench.partnerCaller('e1', { emergency, offer });
     assert.is(bench.take(), 'withdraw c1 s1 escalated');
@@ -716,7 +720,7 @@ spec('a caller of the partner', (it) => {
     assert.is(bench.take(), '');
   });
 
-  it('rings at our seat as long as the partner says, which counts what it did not answer', () => {
+  it('rings a local seat for as long as the partner says, and misses are counted', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     const offer = {
@@ -735,8 +739,8 @@ spec('a caller of the partner', (it) => {
   });
 });
 
-spec('a seat of the partner', (it) => {
-  it('is given to the caller that it is asked for, once', () => {
+spec('ACD: a seat on the partner', (it) => {
+  it('rings for the caller that it is offered to, only once', () => {
     const bench = new QueueBench();
     bench.partnerSeat('s1');
     bench.partnerSeat('s2');
@@ -752,7 +756,7 @@ spec('a seat of the partner', (it) => {
     assert.is(bench.take(), 'rang s1 answered, connect c1 s1');
   });
 
-  it('rings with ours where all ring', () => {
+  it('rings together with local seats in a ring-all department', () => {
     const bench = new QueueBench({ departments: { appointments: department({ strategy: 'ringAll' }) } });
     bench.partnerSeat('s2');
     bench.seat('s1');
@@ -763,7 +767,7 @@ spec('a seat of the partner', (it) => {
     assert.is(bench.take(), 'withdraw c1 s1 answeredElsewhere, rang s2 answered, connect c1 s2');
   });
 
-  it('that is not ready any more gives our caller back', () => {
+  it('returns the local caller to the queue when it is no longer ready', () => {
     const bench = new QueueBench();
     bench.partnerSeat('s1');
     bench.arrive('c1');
@@ -772,7 +776,7 @@ spec('a seat of the partner', (it) => {
     assert.is(bench.take(), 'offer c1 s1, withdraw c1 s1 seatGone');
   });
 
-  it('that rings for an emergency of ours is not given to an ordinary call as well', () => {
+  it('is not given to an ordinary call while it rings for a local emergency', () => {
     const bench = new QueueBench();
     bench.partnerSeat('s1');
     bench.arrive('e1', { trigger: 'number' });
@@ -782,8 +786,8 @@ spec('a seat of the partner', (it) => {
   });
 });
 
-spec('seats', (it) => {
-  it('that vanish while they ring give the call back to its place', () => {
+spec('ACD: seats', (it) => {
+  it('return the call to the queue when they become unreachable while ringing', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -794,7 +798,7 @@ spec('seats', (it) => {
     assert.is(bench.take(), 'offer c1 s2');
   });
 
-  it('that are told to be ready while they ring go on ringing', () => {
+  it('keep ringing when reported as ready again', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -805,7 +809,7 @@ spec('seats', (it) => {
     assert.is(bench.take(), 'connect c1 s1');
   });
 
-  it('whose call-taker goes on a break while they ring give the call back, but not an emergency', () => {
+  it('return an ordinary call, but not an emergency, when the agent starts a break while ringing', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -819,7 +823,7 @@ spec('seats', (it) => {
     assert.is(bench.take(), '');
   });
 
-  it('that rang on a node that died ring again on the other', () => {
+  it('ring again on the other node after a node failure', () => {
     const [before, bench] = [new QueueBench(), new QueueBench()];
     before.seat('s1');
     before.arrive('c1');
@@ -828,7 +832,7 @@ spec('seats', (it) => {
     assert.is(bench.take(), 'offer c1 s1');
   });
 
-  it('of a node that died wait for its callers, who were first, but for no emergency', () => {
+  it("are held for a failed node's earlier callers during a takeover, except for emergencies", () => {
     const [before, bench] = [new QueueBench(), new QueueBench()];
     before.arrive('c1');
     bench.nowMs += 1000;
@@ -845,7 +849,7 @@ spec('seats', (it) => {
     assert.is(bench.take(), 'offer c2 s2');
   });
 
-  it('leave when they are removed, whatever they did', () => {
+  it('can be removed while ringing', () => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.arrive('c1');
@@ -855,8 +859,8 @@ spec('seats', (it) => {
   });
 });
 
-spec('a link that was cut', (it) => {
-  it('merges the two queues by arrival; the older clock of one caller counts', () => {
+spec('ACD: after a partition', (it) => {
+  it("merges the two queues by arrival and keeps a caller's earlier arrival time", () => {
     const bench = new QueueBench();
     bench.arrive('c2', { arrivedWallMs: START_MS + 500 });
     bench.arrive('c1', { arrivedWallMs: START_MS + 900 });
@@ -869,7 +873,7 @@ spec('a link that was cut', (it) => {
   });
 });
 
-/** Each state of an entry (the drawing in dispatch-state.ts), as the rest of a story. */
+/** Builds an ACD with an entry in each state of the diagram in dispatch-state.ts. */
 const STATES: Readonly<Record<string, () => QueueBench>> = {
   none: () => new QueueBench(),
   partners: () => {
@@ -901,7 +905,7 @@ const STATES: Readonly<Record<string, () => QueueBench>> = {
 const SEAT = new QueueBench();
 SEAT.seat('s1', { state: 'talking' });
 
-/** The node that is not the bench's. */
+/** The partner node. */
 const PARTNER = new QueueBench({}, 'b');
 PARTNER.seat('s1');
 PARTNER.arrive('c1');
@@ -933,7 +937,7 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
     skills: ['x'],
   }),
   emergencyRaised: () => ({ kind: 'emergencyRaised', callId: 'c1', trigger: 'key 1' }),
-  emergencyUntaken: () => ({ kind: 'emergencyUntaken', callId: 'c1' }),
+  emergencyExternalFailed: () => ({ kind: 'emergencyExternalFailed', callId: 'c1' }),
   emergencyUndone: () => ({ kind: 'emergencyUndone', callId: 'c1' }),
   seatChanged: () => ({ kind: 'seatChanged', seat: SEAT.state.seats['s1'] as never }),
   seatsChanged: () => ({ kind: 'seatsChanged', seats: Object.values(SEAT.state.seats) }),
@@ -957,13 +961,13 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   tick: () => ({ kind: 'tick' }),
 };
 
-/** What the event does to the call, in words; everything that is not named leaves it as it is. */
+/** The effect of each event on the entry; events that are not listed leave it in place. */
 const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], string>>>> = {
   partners: {
     entryArrived: 'ignored',
     entryLeft: 'out',
     emergencyUndone: 'ignored',
-    emergencyUntaken: 'ignored',
+    emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
     offerUnheard: 'ignored',
@@ -978,7 +982,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     entryMoved: 'ignored',
     emergencyRaised: 'ignored',
     emergencyUndone: 'ignored',
-    emergencyUntaken: 'ignored',
+    emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
     offerUnheard: 'ignored',
@@ -987,7 +991,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     entryArrived: 'ignored',
     entryLeft: 'out',
     emergencyUndone: 'ignored',
-    emergencyUntaken: 'ignored',
+    emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
     offerUnheard: 'ignored',
@@ -996,7 +1000,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     entryArrived: 'ignored',
     entryLeft: 'out',
     emergencyUndone: 'ignored',
-    emergencyUntaken: 'ignored',
+    emergencyExternalFailed: 'ignored',
     offerAccepted: 'out',
     offerUnheard: 'ignored',
   },
@@ -1004,13 +1008,13 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     entryArrived: 'ignored',
     entryLeft: 'out',
     emergencyRaised: 'ignored',
-    emergencyUntaken: 'ignored',
+    emergencyExternalFailed: 'ignored',
     offerAccepted: 'out',
     offerUnheard: 'ignored',
   },
 };
 
-spec('every event in every state of a call', (it) => {
+spec('ACD: every event in every state of an entry', (it) => {
   for (const [state, make] of Object.entries(STATES)) {
     for (const [kind, event] of Object.entries(EVENTS)) {
       const expected = MATRIX[state]?.[kind as DispatchEvent['kind']] ?? 'stays';

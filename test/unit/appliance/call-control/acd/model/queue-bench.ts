@@ -1,4 +1,7 @@
-/** A dispatching node on paper: says what it does as short lines, `offer c1 s1`, and keeps what seats ring for. */
+/**
+ * Test harness for one node's ACD. It records effects as short strings such as `offer c1 s1` and tracks which seats are
+ * ringing.
+ */
 import type {
   DepartmentSettings,
   DispatchSettings,
@@ -12,13 +15,13 @@ import type {
   DispatchEvent,
   DispatchState,
 } from '../../../../../../appliance/call-control/acd/model/dispatch-types.js';
-import { nextDispatchDeadline } from '../../../../../../appliance/call-control/acd/model/pass-time.js';
+import { nextDispatchDeadline } from '../../../../../../appliance/call-control/acd/model/queue-deadlines.js';
 import {
   openEntry,
   type NewEntry,
   type QueueEntry,
 } from '../../../../../../appliance/call-control/acd/model/queue-entry.js';
-import type { SeatFacts } from '../../../../../../appliance/call-control/acd/model/seat.js';
+import type { SeatUpdate } from '../../../../../../appliance/call-control/acd/model/seat.js';
 
 export const START_MS = 1_700_000_000_000;
 
@@ -61,7 +64,7 @@ function sayEffect(effect: DispatchEffect): string {
       return `announce ${effect.callId} ${String(effect.position)} ${String(effect.estimateMs ?? '?')}`;
     case 'overflowed':
       return `overflowed ${effect.callId} ${effect.to}`;
-    case 'seatSilent':
+    case 'seatMissedCalls':
       return `silent ${effect.seatId}`;
     case 'rang':
       return `rang ${effect.seatId} ${effect.outcome}`;
@@ -78,7 +81,7 @@ export class QueueBench {
   state: DispatchState;
   nowMs = START_MS;
   readonly effects: DispatchEffect[] = [];
-  /** Offer that rings, by seat. */
+  /** The ringing offer's ID, keyed by seat ID. */
   readonly rings = new Map<string, string>();
   #said: string[] = [];
 
@@ -88,7 +91,7 @@ export class QueueBench {
 
   do(event: DispatchEvent): void {
     const step = nextDispatchState(this.state, event, this.nowMs);
-    // A partner gets it as JSON.
+    // Round-trip through JSON, as the partner receives it.
     this.state = JSON.parse(JSON.stringify(step.state)) as DispatchState;
     for (const effect of step.effects) {
       this.effects.push(effect);
@@ -98,7 +101,7 @@ export class QueueBench {
     }
   }
 
-  /** What it did since the last time, joined by commas. */
+  /** Returns the effects since the previous invocation, joined by commas. */
   take(): string {
     const said = this.#said.join(', ');
     this.#said = [];
@@ -123,10 +126,10 @@ export class QueueBench {
     this.do({ kind: 'entryArrived', entry, ...urgent });
   }
 
-  seat(seatId: string, changes: Partial<SeatFacts> = {}): void {
+  seat(seatId: string, changes: Partial<SeatUpdate> = {}): void {
     const seat = {
       seatId,
-      callTakerId: `t-${seatId}`,
+      agentId: `t-${seatId}`,
       state: 'ready' as const,
       reason: undefined,
       departmentIds: ['appointments', 'fever'],
@@ -139,15 +142,15 @@ export class QueueBench {
     this.do({ kind: 'seatChanged', seat });
   }
 
-  /** Of node b, as it tells of him. */
+  /** Adds a queue entry as reported by node b. */
   partnerCaller(callId: string, changes: Partial<QueueEntry> = {}): void {
     const fresh = { callId, departmentId: 'appointments', priority: 0, skills: [], mediaNode: 'b' };
     const entry = { ...openEntry({ ...fresh, arrivedWallMs: this.nowMs }, this.nowMs), ...changes };
     this.do({ kind: 'partnerEntry', entry });
   }
 
-  /** Dispatched by node b. */
-  partnerSeat(seatId: string, changes: Partial<SeatFacts> = {}): void {
+  /** Adds a seat that node b dispatches. */
+  partnerSeat(seatId: string, changes: Partial<SeatUpdate> = {}): void {
     const other = new QueueBench({}, 'b');
     other.seat(seatId, changes);
     const seat = other.state.seats[seatId];
@@ -164,12 +167,12 @@ export class QueueBench {
     this.do({ kind: 'offerRefused', offerId, seatId, why });
   }
 
-  /** Its phone does not say a word. */
-  missWord(seatId: string): void {
+  /** Reports that the seat's phone has sent no response. */
+  reportNoResponse(seatId: string): void {
     this.do({ kind: 'offerUnheard', offerId: this.rings.get(seatId) ?? 'none', seatId });
   }
 
-  /** Ticks where the state asks for it, as an executor does. */
+  /** Advances time and sends a tick at each deadline, as the ACD's timer does. */
   pass(ms: number): void {
     const endMs = this.nowMs + ms;
     for (;;) {

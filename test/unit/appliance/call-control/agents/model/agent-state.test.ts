@@ -1,9 +1,9 @@
 import {
-  nextCallTakerState,
+  nextAgentState,
   openSeat,
-  type CallTakerEvent,
-  type CallTakerState,
-  type CallTakerStateName,
+  type AgentEvent,
+  type AgentState,
+  type AgentStateName,
 } from '../../../../../../appliance/call-control/agents/model/agent-state.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
@@ -11,14 +11,14 @@ const START_MS = 1_700_000_000_000;
 const WRAP_UP_MS = 30_000;
 
 class Seat {
-  state: CallTakerState = openSeat('s1', START_MS);
+  state: AgentState = openSeat('s1', START_MS);
   nowMs = START_MS;
   said: string[] = [];
 
-  do(event: CallTakerEvent): this {
-    const step = nextCallTakerState(this.state, event, this.nowMs, { wrapUpMs: WRAP_UP_MS });
-    // The partner has it as JSON.
-    this.state = JSON.parse(JSON.stringify(step.state)) as CallTakerState;
+  do(event: AgentEvent): this {
+    const step = nextAgentState(this.state, event, this.nowMs, { wrapUpMs: WRAP_UP_MS });
+    // Round-trip through JSON, as the partner receives it.
+    this.state = JSON.parse(JSON.stringify(step.state)) as AgentState;
     for (const effect of step.effects) {
       if (effect.kind === 'seatChanged')
         this.said.push([effect.state, effect.reason].filter(Boolean).join(' '));
@@ -35,21 +35,21 @@ class Seat {
   }
 }
 
-const login = { kind: 'login', callTakerId: '4711' } as const;
+const login = { kind: 'login', agentId: '4711' } as const;
 const began = { kind: 'callBegan', callId: 'c1' } as const;
 const ended = { kind: 'callEnded', callId: 'c1', needsWrapUp: true } as const;
 
-spec('a call-taker', (it) => {
-  it('logs in, takes a call, writes it up and is ready again', () => {
+spec('agent state machine', (it) => {
+  it('logs in, takes a call, wraps up and is ready again', () => {
     const seat = new Seat().do(login).do(began).do(ended);
     assert.is(seat.take(), 'ready, talking, wrapUp');
     assert.is(seat.state.wrapUpUntilWallMs, START_MS + WRAP_UP_MS);
     seat.do({ kind: 'disposition', callId: 'c1', code: '7' });
     assert.is(seat.take(), 'dispositionNoted c1, ready');
-    assert.is(seat.state.callTakerId, '4711');
+    assert.is(seat.state.agentId, '4711');
   });
 
-  it('is ready again when the time for the wrap-up is over, and it is said that nothing was written', () => {
+  it('returns to ready and reports the missing disposition when wrap-up times out', () => {
     const seat = new Seat().do(login).do(began).do(ended);
     seat.take();
     seat.nowMs += WRAP_UP_MS - 1;
@@ -58,7 +58,7 @@ spec('a call-taker', (it) => {
     assert.is(seat.do({ kind: 'tick' }).take(), 'dispositionMissing c1, ready');
   });
 
-  it('who asks for a break in a call gets it after the wrap-up', () => {
+  it('starts a break requested during a call after wrap-up', () => {
     const seat = new Seat().do(login).do(began).do({ kind: 'notReady', reason: 'lunch' }).do(ended);
     seat.take();
     assert.is(
@@ -67,15 +67,15 @@ spec('a call-taker', (it) => {
     );
   });
 
-  it('who logs out in a call is out after its end', () => {
+  it('applies a logout requested during a call when it ends', () => {
     const seat = new Seat().do(login).do(began).do({ kind: 'logout' });
     seat.take();
     seat.do({ ...ended, needsWrapUp: false });
     assert.is(seat.take(), 'loggedOut');
-    assert.is(seat.state.callTakerId, undefined);
+    assert.is(seat.state.agentId, undefined);
   });
 
-  it('who was not ready and took an emergency is not ready again after it', () => {
+  it('returns to not ready after taking an emergency during a break', () => {
     const seat = new Seat().do(login).do({ kind: 'notReady', reason: 'lunch' }).do(began).do(ended);
     seat.take();
     assert.is(seat.do({ kind: 'ready' }).take(), 'dispositionMissing c1, ready');
@@ -84,7 +84,7 @@ spec('a call-taker', (it) => {
     assert.is(other.do({ ...ended, needsWrapUp: false }).take(), 'notReady lunch');
   });
 
-  it('who asked for a break gets it also when another call has begun in the wrap-up', () => {
+  it('keeps a requested break when another call starts during wrap-up', () => {
     for (const [wish, after] of [
       [{ kind: 'notReady', reason: 'lunch' }, 'notReady lunch'],
       [{ kind: 'logout' }, 'loggedOut'],
@@ -95,20 +95,20 @@ spec('a call-taker', (it) => {
     }
   });
 
-  it('who was taken out for not answering, and answers an emergency, is ready again after it', () => {
+  it('becomes ready after answering an emergency while not ready for missed calls', () => {
     const seat = new Seat().do(login).do({ kind: 'notReady', reason: 'noAnswer' }).do(began);
     seat.take();
     assert.is(seat.do({ ...ended, needsWrapUp: false }).take(), 'ready');
   });
 
-  it('may say what a call was about before it has ended', () => {
+  it('accepts a disposition before the call ends', () => {
     const seat = new Seat().do(login).do(began);
     seat.take();
     assert.is(seat.do({ kind: 'disposition', callId: 'c1', code: '3' }).take(), 'dispositionNoted c1');
     assert.is(seat.state.name, 'talking');
   });
 
-  it('may still note a call when the time for it is over or another call came between, until the next of a queue has ended', () => {
+  it('accepts a late disposition until the next queue call has ended', () => {
     const note = { kind: 'disposition', callId: 'c1', code: '3' } as const;
     const other = { ...began, callId: 'c2' };
     const late = new Seat().do(login).do(began).do(ended).do(other);
@@ -116,29 +116,29 @@ spec('a call-taker', (it) => {
     late.take();
     assert.is(late.do(note).take(), 'dispositionNoted c1');
     assert.is(late.state.name, 'ready');
-    assert.is(late.do(note).take(), 'ignored disposition', 'it is noted');
+    assert.is(late.do(note).take(), 'ignored disposition', 'the disposition is already recorded');
     const next = new Seat()
       .do(login)
       .do(began)
       .do(ended)
       .do(other)
       .do({ ...ended, callId: 'c2' });
-    assert.is(next.state.unnotedCallId, 'c2');
+    assert.is(next.state.pendingDispositionCallId, 'c2');
   });
 
-  it('does not note what was of whoever sat there before', () => {
+  it("does not let a new agent enter a disposition for the previous agent's call", () => {
     const seat = new Seat().do(login).do(began).do(ended);
-    assert.is(seat.do({ kind: 'login', callTakerId: '4712' }).state.unnotedCallId, undefined);
+    assert.is(seat.do({ kind: 'login', agentId: '4712' }).state.pendingDispositionCallId, undefined);
   });
 
-  it('who comes to a seat takes it over from who sat there', () => {
-    const seat = new Seat().do(login).do({ kind: 'login', callTakerId: '4712' });
+  it('replaces the previous agent when another logs in at the seat', () => {
+    const seat = new Seat().do(login).do({ kind: 'login', agentId: '4712' });
     assert.is(seat.take(), 'ready, ready');
-    assert.is(seat.state.callTakerId, '4712');
+    assert.is(seat.state.agentId, '4712');
   });
 });
 
-const IN: Readonly<Record<CallTakerStateName, () => Seat>> = {
+const IN: Readonly<Record<AgentStateName, () => Seat>> = {
   loggedOut: () => new Seat(),
   ready: () => new Seat().do(login),
   notReady: () => new Seat().do(login).do({ kind: 'notReady', reason: 'lunch' }),
@@ -146,7 +146,7 @@ const IN: Readonly<Record<CallTakerStateName, () => Seat>> = {
   wrapUp: () => new Seat().do(login).do(began).do(ended),
 };
 
-const EVENTS: readonly CallTakerEvent[] = [
+const EVENTS: readonly AgentEvent[] = [
   login,
   { kind: 'logout' },
   { kind: 'ready' },
@@ -159,8 +159,8 @@ const EVENTS: readonly CallTakerEvent[] = [
   { kind: 'tick' },
 ];
 
-/** The state after each event, in the order above; `-` where it is ignored. */
-const MATRIX: Readonly<Record<CallTakerStateName, string>> = {
+/** The state after each of the events above, in order; `-` if the event is ignored. */
+const MATRIX: Readonly<Record<AgentStateName, string>> = {
   loggedOut: 'ready - - - - - - - - loggedOut',
   ready: '- loggedOut - notReady talking - - - - ready',
   notReady: 'ready loggedOut ready notReady talking - - - - notReady',
@@ -168,7 +168,7 @@ const MATRIX: Readonly<Record<CallTakerStateName, string>> = {
   wrapUp: 'ready loggedOut ready notReady talking - ready - - wrapUp',
 };
 
-spec('every event in every state of a call-taker', (it) => {
+spec('agent state machine: every event in every state', (it) => {
   for (const [name, make] of Object.entries(IN)) {
     it(name, () => {
       const outcomes = EVENTS.map((event) => {
@@ -177,13 +177,13 @@ spec('every event in every state of a call-taker', (it) => {
         const before = seat.state;
         seat.do(event);
         const said = seat.take();
-        // The queue offers calls by what it was told last.
+        // Every state change must be reported, because the ACD acts on the last one that it received.
         if (seat.state.name !== before.name) assert.match(said, new RegExp(`\\b${seat.state.name}\\b`));
         if (!said.startsWith('ignored')) return seat.state.name;
         assert.is(JSON.stringify(seat.state), JSON.stringify(before));
         return '-';
       });
-      assert.is(outcomes.join(' '), MATRIX[name as CallTakerStateName]);
+      assert.is(outcomes.join(' '), MATRIX[name as AgentStateName]);
     });
   }
 });

@@ -49,8 +49,8 @@ class Registrar {
   }
 }
 
-spec('the registrar', (it) => {
-  it('keeps a contact a little longer than it grants, as many phones renew in the last moment', () => {
+spec('registrar', (it) => {
+  it('keeps a contact slightly past its expiry, because many phones refresh at the last moment', () => {
     const registrar = new Registrar();
     const { status, contacts } = registrar.ask([contact('sip:8001@a', { expiresSeconds: 3600 })]);
     assert.equal([status, contacts], [200, [{ uri: 'sip:8001@a', expiresSeconds: 120 }]]);
@@ -60,15 +60,15 @@ spec('the registrar', (it) => {
     assert.is(registrar.devices, '');
   });
 
-  it('refuses what would lapse too soon, with the least that it grants', () => {
+  it('rejects a short expiry with 423 and Min-Expires', () => {
     const registrar = new Registrar();
     registrar.ask([contact('sip:8001@a')]);
     const { status, minExpiresSeconds } = registrar.ask([contact('sip:8001@a', { expiresSeconds: 10 })]);
     assert.equal([status, minExpiresSeconds], [423, 60]);
-    assert.is(registrar.bindings.length, 1, 'the old one stays');
+    assert.is(registrar.bindings.length, 1, 'the existing binding is kept');
   });
 
-  it('takes a contact out when it is registered for no time, and all of them with a star', () => {
+  it('removes a contact with expiry 0, and all contacts with *', () => {
     const registrar = new Registrar();
     registrar.ask([contact('sip:8001@a'), contact('sip:8001@b')]);
     registrar.ask([contact('sip:8001@a', { expiresSeconds: 0 })]);
@@ -80,28 +80,28 @@ spec('the registrar', (it) => {
     assert.equal(registrar.bindings, []);
   });
 
-  it('lets a REGISTER that was overtaken change nothing', () => {
+  it('ignores an out-of-order REGISTER', () => {
     const registrar = new Registrar();
     registrar.ask([contact('sip:8001@a')], { cseq: 5 });
     registrar.ask([contact('sip:8001@a', { expiresSeconds: 0 })], { cseq: 4 });
     assert.is(registrar.bindings.length, 1);
   });
 
-  it('answers a question without contacts with what there is', () => {
+  it('returns the current bindings for a REGISTER without Contact', () => {
     const registrar = new Registrar();
     registrar.ask([contact('sip:8001@a')]);
     registrar.nowMs += 20_000;
     assert.equal(registrar.ask([]).contacts, [{ uri: 'sip:8001@a', expiresSeconds: 100 }]);
   });
 
-  it('forgets the oldest when a phone registers again and again under other names', () => {
+  it('evicts the oldest binding when a phone keeps registering new contacts', () => {
     const registrar = new Registrar();
     for (let count = 0; count < 20; count += 1) registrar.ask([contact(`sip:x${String(count)}@a`)]);
     assert.is(registrar.bindings.length, DEFAULT_REGISTRAR_RULES.bindingsMax);
     assert.is(registrar.bindings.at(-1)?.uri, 'sip:x19@a');
   });
 
-  it('rings two phones at once, and two flows of one phone one after another', () => {
+  it('rings two phones in parallel and two flows of one phone in turn', () => {
     const registrar = new Registrar();
     const phone = { instance: '<urn:uuid:1>' };
     registrar.ask([contact('sip:8001@10.0.0.1;transport=tls', { ...phone, regId: 1 })]);
@@ -114,7 +114,7 @@ spec('the registrar', (it) => {
     );
   });
 
-  it('tells phones without an instance apart by their hosts, whatever port they name', () => {
+  it('distinguishes phones without an instance ID by host, ignoring the port', () => {
     const registrar = new Registrar();
     registrar.ask([contact('sip:8001@10.0.0.1:41000;transport=tcp')]);
     registrar.ask([contact('sip:8001@10.0.0.9:5060')]);

@@ -22,7 +22,7 @@ const place = (trigger?: string): Place => ({
 });
 const seat = (seatId: string): Target => ({ kind: 'seat', seatId });
 
-/** A call to which this has happened, as live state has it. */
+/** Returns the call after these events, as stored in live state. */
 function past(...events: readonly CallEvent[]): CallState {
   const party = { kind: 'trunk', trunkId: 'main', number: '1' } as const;
   const facts = {
@@ -65,19 +65,19 @@ const talking: readonly CallEvent[] = [
   { kind: 'joined', legId: 'c-1' },
 ];
 
-spec('a call whose process is gone', (it) => {
-  it('that waits goes back to its place and hears music', () => {
+spec('adoptCall', (it) => {
+  it('re-enqueues a waiting call and restarts music on hold', () => {
     assert.is(adopt(waiting(), 'c-0'), 'adopted, enqueue, startMusic c-0');
     assert.is(adoptCall(waiting(), new Set(['c-0']), NOW_MS).state.place?.arrivedWallMs, NOW_MS - 5000);
   });
 
-  it('for which a seat rang is offered again by the queue, not rung by itself', () => {
+  it('leaves a ringing queue call for the ACD to offer again', () => {
     const { state, effects } = adoptCall(past(...ringing), new Set(['c-0']), NOW_MS);
     assert.equal(state.ringing, {});
     assert.is(say(effects), 'adopted, enqueue, startMusic c-0');
   });
 
-  it('that was dialled rings again under a new leg', () => {
+  it('rings a directly dialled target again on a new leg', () => {
     const internal = past(...talking, {
       kind: 'transferAsked',
       legId: 'c-1',
@@ -87,31 +87,31 @@ spec('a call whose process is gone', (it) => {
     assert.is(adopt(internal, 'c-0', 'c-1'), 'adopted, seatBusy s1, unblockMedia, startMusic c-0, ring c-3');
   });
 
-  it('that talks goes on, and its seat is busy', () => {
+  it('resumes a connected call and marks its seat busy', () => {
     assert.is(adopt(past(...talking), 'c-0', 'c-1'), 'adopted, seatBusy s1');
   });
 
-  it('in which somebody holds plays music to the other', () => {
+  it('restarts music on hold for the held party', () => {
     const held = past(...talking, { kind: 'legRenegotiated', legId: 'c-1', sdp: 'hold', isHold: true });
     assert.is(adopt(held, 'c-0', 'c-1'), 'adopted, seatBusy s1, unblockMedia, startMusic c-0');
   });
 
-  it('whose caller has hung up meanwhile ends, and the seat is told', () => {
+  it('ends the call and hangs up the seat if the caller has gone', () => {
     const { state, effects } = adoptCall(past(...talking), new Set(['c-1']), NOW_MS);
     assert.is(state.endReason, 'completed');
     assert.is(say(effects), 'adopted, seatBusy s1, endLeg c-1, seatFree s1, close');
   });
 
-  it('in which a seat had just answered is joined', () => {
+  it('bridges a seat that had just answered', () => {
     assert.is(adopt(past(...answered), 'c-0', 'c-1'), 'adopted, seatBusy s1, unblockMedia, join c-1');
   });
 
-  it('in which the seat that had just answered is gone goes back to its place', () => {
+  it('re-enqueues the call if the seat that had just answered is gone', () => {
     const said = adopt(past(...answered), 'c-0');
     assert.is(said, 'adopted, seatBusy s1, seatFree s1, enqueue, startMusic c-0, enqueue, startMusic c-0');
   });
 
-  it('without an answer waits for its INVITE, and goes on when that is back', () => {
+  it('resumes an unanswered call when its INVITE is redelivered', () => {
     const emergency = past(
       { kind: 'queued', place: place('number') },
       { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
@@ -123,7 +123,7 @@ spec('a call whose process is gone', (it) => {
     assert.equal(back.state.ringing, {});
   });
 
-  it('answered in the last moment of the process before goes on as any that was answered', () => {
+  it("treats a call answered in the previous process's last moment as answered", () => {
     const ordinary = past({ kind: 'queued', place: place(undefined) });
     const { state } = adoptCall(ordinary, new Set(), NOW_MS);
     const back = nextCallState(state, { kind: 'callerBack', isAnswered: true }, NOW_MS);
@@ -131,7 +131,7 @@ spec('a call whose process is gone', (it) => {
     assert.ok(back.state.caller.isAnswered);
   });
 
-  it('that nobody was looked for any more ends', () => {
+  it('ends a waiting call that has no queue position or target', () => {
     const lost = { ...waiting(), place: undefined };
     assert.is(adoptCall(lost, new Set(['c-0']), NOW_MS).state.endReason, 'noAnswer');
   });

@@ -1,4 +1,4 @@
-/** Random calls in a random but plausible world: whatever happens, nobody is forgotten. */
+/** Property test: random but plausible event sequences never leak a leg or a seat. */
 import type {
   CallEffect,
   CallEvent,
@@ -24,12 +24,12 @@ const place: Place = {
   trigger: undefined,
 };
 
-/** What really exists outside of the machine: dialogs, offers, seats in calls. */
+/** Models what exists outside the state machine: dialogs, offers and busy seats. */
 class World {
   state: CallState;
   readonly history: string[] = [];
   readonly #rng: Rng;
-  /** Legs that exist: INVITEs on their way and dialogs. */
+  /** Existing legs: pending INVITEs and dialogs. */
   readonly legs = new Map<string, 'calling' | 'up'>();
   readonly busy = new Map<string, number>();
   readonly #inbox: CallEvent[] = [];
@@ -70,13 +70,13 @@ class World {
     const before = this.state;
     const { state, effects } = nextCallState(before, event, START_MS);
     this.state = JSON.parse(JSON.stringify(state)) as CallState;
-    assert.equal(this.state, JSON.parse(JSON.stringify(state)), 'it is JSON');
+    assert.equal(this.state, JSON.parse(JSON.stringify(state)), 'the state survives a JSON round trip');
     if (before.place !== undefined && state.place !== undefined)
-      assert.is(state.place.arrivedWallMs, before.place.arrivedWallMs, 'the waiting clock goes on');
+      assert.is(state.place.arrivedWallMs, before.place.arrivedWallMs, 'the waiting time is preserved');
     for (const effect of effects) this.#execute(effect);
   }
 
-  /** Something that can happen now does. */
+  /** Applies one randomly chosen event that is possible now. */
   step(): void {
     const { caller, other, ringing, place: waits, name } = this.state;
     const can: (() => void)[] = [];
@@ -195,8 +195,8 @@ class World {
         this.closed += 1;
         break;
       case 'ringBack':
-      case 'hearEarly':
-      case 'keepPlace':
+      case 'playEarlyMedia':
+      case 'requestCallback':
       case 'refuseOffer':
       case 'moveInQueue':
       case 'outsideFailed':
@@ -214,15 +214,15 @@ class World {
     }
   }
 
-  /** Everybody hangs up, and what is on its way arrives. */
+  /** Closes the call and delivers the pending events. */
   end(): void {
     this.apply({ kind: 'closeAsked', reason: 'closedByOperator' });
     for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift()) this.apply(next);
   }
 }
 
-spec('any call', (it) => {
-  it('ends every leg and frees every seat once, and closes once', (t) => {
+spec('call state machine properties', (it) => {
+  it('ends every leg, frees every seat once and closes once', (t) => {
     for (let count = 0; count < 1000; count += 1) {
       const world = new World(t.rng);
       for (let step = 0; step < STEPS && world.closed === 0; step += 1) world.step();

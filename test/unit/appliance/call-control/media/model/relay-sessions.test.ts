@@ -1,19 +1,19 @@
 import { readSessions } from '../../../../../../appliance/call-control/media/model/relay-sessions.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-/** As rtpengine 10.5.3 prints it. */
+/** Sample output of rtpengine 10.5.3. */
 const PRINTED = [
   'callid:                         a-1-0f0f | deletionmark:  no | created:  1797521122 | proxy:127.0.0.1:42412 | redis_keyspace:1 | foreign:no',
   'callid:                         b-7-1e1e | deletionmark:  no | created:  1797521122 | proxy:127.0.0.1:42412 | redis_keyspace:2 | foreign:yes',
   '',
 ].join('\n');
 
-spec('what the relay says of its calls', (it) => {
-  it('tells its own from copies of the partner', () => {
+spec('readSessions', (it) => {
+  it("separates own sessions from replicas of the partner's", () => {
     assert.equal(readSessions(PRINTED), { own: ['a-1-0f0f'], copies: ['b-7-1e1e'] });
   });
 
-  it('is nothing when there are none', () => {
+  it('returns empty lists when there are no sessions', () => {
     assert.equal(readSessions('No sessions on this media relay.\n'), { own: [], copies: [] });
   });
 });

@@ -15,28 +15,28 @@ const leg = (count: number, more: object = {}): object => ({
   isHolding: false,
   ...more,
 });
-/** As little as a release could ever have written of a call. */
+/** The smallest call record that any release could have written. */
 const CALL = { callId: 'c', home: 'a', name: 'talking', caller: leg(0), other: leg(1) };
 
-function goesOn(fact: object): string {
+function stateAfterAdoption(fact: object): string {
   const state = readCall(fact);
   return state === undefined ? 'nobody' : adoptCall(state, new Set(['c-0', 'c-1']), NOW_MS).state.name;
 }
 
-spec('facts of another release', (it) => {
-  it('say of a call what is known, and begin the rest anew', () => {
-    assert.is(goesOn(CALL), 'talking');
+spec('decoding live state from another release', (it) => {
+  it("fills in defaults for a call's missing fields", () => {
+    assert.is(stateAfterAdoption(CALL), 'talking');
     const { ringing, place, mediaCallId, joinsFailed } = readCall(CALL) ?? {};
     assert.equal([ringing, place, mediaCallId, joinsFailed], [{}, undefined, 'c', 0]);
   });
 
-  it('of a kind that nobody knows here leave two people talking', () => {
-    assert.is(goesOn({ ...CALL, name: 'conference', floor: { of: 'c-1' } }), 'talking');
+  it('keeps two parties connected when the state or party kind is unknown', () => {
+    assert.is(stateAfterAdoption({ ...CALL, name: 'conference', floor: { of: 'c-1' } }), 'talking');
     const assistant = leg(1, { party: { kind: 'assistant', model: 'x' } });
-    assert.is(goesOn({ ...CALL, name: 'assisted', other: assistant }), 'talking');
+    assert.is(stateAfterAdoption({ ...CALL, name: 'assisted', other: assistant }), 'talking');
   });
 
-  it('leave a caller in his place, and ring nobody who cannot be rung here', () => {
+  it("keeps the caller's queue position and drops unknown ringing targets", () => {
     const ringing = {
       'c-1': { legId: 'c-1', target: { kind: 'pager', id: 'p' }, hasRung: true },
       'c-3': { legId: 'c-3' },
@@ -49,30 +49,30 @@ spec('facts of another release', (it) => {
     assert.equal([state?.place?.priority, state?.place?.skills, state?.place?.arrivedWallMs], [0, [], 5]);
   });
 
-  it('are kept with what is not known here, for the release that knows it', () => {
+  it('preserves unknown fields for the release that understands them', () => {
     const { sentiment } = (readCall({ ...CALL, sentiment: 'calm' }) ?? {}) as { readonly sentiment?: string };
     assert.is(sentiment, 'calm');
   });
 
-  it('that say too little are no call and no place', () => {
+  it('rejects calls and queue entries that lack required fields', () => {
     for (const fact of [{ ...CALL, caller: undefined }, {}, null, 7, { ...CALL, caller: {} }])
       assert.is(readCall(fact), undefined);
     for (const fact of [{ callId: 'c' }, null, 'x']) assert.is(readQueueEntry(fact), undefined);
   });
 
-  it('say of a place in the queue what is known', () => {
+  it("fills in defaults for a queue entry's missing fields", () => {
     const fact = { callId: 'c', departmentId: 'reception', arrivedWallMs: 5, mediaNode: 'a', mood: 1 };
     const entry = readQueueEntry(fact);
     assert.equal(
-      [entry?.enteredWallMs, entry?.priority, entry?.offersMade, entry?.passedOver],
+      [entry?.enteredWallMs, entry?.priority, entry?.offersMade, entry?.skippedUntil],
       [5, 0, 0, {}],
     );
   });
 
-  it('offer nothing to a call-taker who does what nobody knows here', () => {
-    const state = { name: 'training', callTakerId: '1001', sinceWallMs: 5 };
+  it('sets an agent in an unknown state to not ready', () => {
+    const state = { name: 'training', agentId: '1001', sinceWallMs: 5 };
     const seat = readSeat('s1', { state, bindings: [{ uri: 'sip:1@h', untilWallMs: 9 }, { uri: 7 }, null] });
-    assert.equal([seat.state.name, seat.state.callTakerId, seat.state.seatId], ['notReady', '1001', 's1']);
+    assert.equal([seat.state.name, seat.state.agentId, seat.state.seatId], ['notReady', '1001', 's1']);
     assert.equal(
       seat.bindings.map(({ uri, cseq }) => [uri, cseq]),
       [['sip:1@h', 0]],

@@ -3,7 +3,7 @@ import { closedUntil } from '../../../../../../appliance/call-control/routing/mo
 import type { BusinessHours } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-/** Saturdays only in the morning; the Monday after is a holiday. */
+/** Saturdays are mornings only; the following Monday is a holiday. */
 const HOURS: BusinessHours = {
   weekly: [
     { days: [1, 2, 3, 4, 5], from: '08:00', to: '12:00' },
@@ -22,15 +22,15 @@ function opens(text: string, hours: BusinessHours | undefined = HOURS): string {
   return `${date} ${String(minutes / 60)}`;
 }
 
-spec('a department that is closed', (it) => {
-  it('opens after lunch, on the next day, or after the holidays', () => {
+spec('closedUntil', (it) => {
+  it('returns the next opening after lunch, on the next day or after a holiday', () => {
     assert.is(opens('2026-11-26T09:00'), 'open');
     assert.is(opens('2026-11-26T12:10'), '2026-11-26 13.5');
     assert.is(opens('2026-11-26T22:00'), '2026-11-27 8');
     assert.is(opens('2026-11-28T17:00'), '2026-12-01 8');
   });
 
-  it('is one that has hours, and is asked again when it has none in sight', () => {
+  it('treats a department without hours as open, and returns a recheck time if no opening is in sight', () => {
     assert.is(closedUntil(undefined, at('2026-11-26T03:00'), localTimeOf), undefined);
     assert.ok((closedUntil({ weekly: [], exceptions: [] }, 0, localTimeOf) ?? 0) > 0);
   });

@@ -8,30 +8,27 @@ import {
 } from '../../../../../../appliance/call-control/routing/model/decide-route.js';
 import { dryRun } from '../../../../../../appliance/call-control/routing/model/dry-run.js';
 import { findNumberRule } from '../../../../../../appliance/call-control/routing/model/find-number-rule.js';
-import type { RoutingDocument } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
+import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { normaliseNumber } from '../../../../../../cluster/base/telephone-number.js';
 import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
 import { writeNumber } from '../../../../../../firmware-config/derive/dialled-forms.js';
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-/** What the checks let through is what the rules understand. */
-const DOCUMENT: RoutingDocument = parseRouting(exampleRouting);
+/** This assignment also checks that validated routing has the type that the rules expect. */
+const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
 const { numberPlan } = DOCUMENT;
 
 const THURSDAY_NOON: LocalTime = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 const THURSDAY_NIGHT: LocalTime = { date: '2026-11-26', weekday: 4, minutes: 23 * 60 };
 const SUNDAY_NOON: LocalTime = { date: '2026-11-29', weekday: 7, minutes: 12 * 60 };
 
-function route(
-  dialled: string,
-  changes: { caller?: string; at?: LocalTime; document?: RoutingDocument } = {},
-) {
+function route(dialled: string, changes: { caller?: string; at?: LocalTime; document?: RoutingConfig } = {}) {
   const { caller = '13800138000', at = THURSDAY_NOON, document = DOCUMENT } = changes;
   return decideRoute(document, { dialled, caller, at });
 }
 
-spec('a number', (it) => {
+spec('telephone numbers', (it) => {
   const spellings: readonly (readonly [written: string, normal: string | undefined])[] = [
     ['+86 10 6512-9114', '+861065129114'],
     ['0086 10 65129114', '+861065129114'],
@@ -55,18 +52,18 @@ spec('a number', (it) => {
     ['65129114;rm -rf', undefined],
   ];
   for (const [written, normal] of spellings) {
-    it(`"${written.slice(0, 20)}" is ${normal ?? 'none'}`, () => {
+    it(`"${written.slice(0, 20)}" normalises to ${normal ?? 'none'}`, () => {
       assert.is(normaliseNumber(written, numberPlan), normal);
     });
   }
 
-  it('of a country whose areas may begin with its prefix keeps all its digits', () => {
+  it('keep all digits where an area code can start with the national prefix', () => {
     const russia = { ...numberPlan, countryCode: '7', areaCode: '495', nationalPrefix: '8' };
     assert.is(normaliseNumber('+78121234567', russia), '+78121234567');
     assert.is(normaliseNumber('88121234567', russia), '+78121234567');
   });
 
-  it('is written as it is dialled in the country, and is the same number then', () => {
+  it('round-trip through the national format', () => {
     const written = ['+861065129114', '+8613800138000', '+864008123123', '+493012345', '120'].map(
       (number) => {
         const national = writeNumber(number, numberPlan, 'national');
@@ -78,7 +75,7 @@ spec('a number', (it) => {
     assert.equal(written, ['01065129114', '13800138000', '4008123123', '00493012345', '120']);
   });
 
-  it('goes by the rule that says most about it', () => {
+  it('match the most specific rule', () => {
     const rules = ['*', '+86*', '+861065*', '+861065129114'].map((number) => ({ number }));
     assert.is(findNumberRule(rules, '+861065129114')?.number, '+861065129114');
     assert.is(findNumberRule(rules, '+861065000000')?.number, '+861065*');
@@ -101,7 +98,7 @@ spec('business hours', (it) => {
     ],
   };
 
-  it('are open from the first minute to before the last, each day by its own', () => {
+  it('include the opening minute and exclude the closing minute, per weekday', () => {
     const at = (minutes: number, weekday = 3) => isOpen(hours, { date: '2026-11-25', weekday, minutes });
     assert.equal(
       [at(479), at(480), at(719), at(720), at(810), at(1439)],
@@ -110,19 +107,19 @@ spec('business hours', (it) => {
     assert.is(at(600, 6), false);
   });
 
-  it('know holidays, and Saturdays that are worked in exchange', () => {
+  it('honour holidays and make-up working Saturdays', () => {
     assert.is(isOpen(hours, { date: '2026-10-01', weekday: 4, minutes: 600 }), false);
     assert.is(isOpen(hours, { date: '2026-10-10', weekday: 6, minutes: 600 }), true);
     assert.is(isOpen(hours, { date: '2026-10-10', weekday: 6, minutes: 700 }), false);
   });
 
-  it('of who has none are day and night', () => {
+  it('default to always open', () => {
     assert.ok(isOpen(undefined, SUNDAY_NOON));
   });
 });
 
-spec('a call that comes in', (it) => {
-  it('goes to the department of the number, whichever way that is written', () => {
+spec('inbound routing', (it) => {
+  it('routes by dialled number in any format', () => {
     for (const dialled of ['+861065129114', '65129114', '01065129114']) {
       const found = route(dialled);
       assert.is(found.kind, 'queue');
@@ -135,7 +132,7 @@ spec('a call that comes in', (it) => {
     }
   });
 
-  it('goes to who stands in for a closed department, and hears it where nobody does', () => {
+  it('routes to the covering department when closed, or reports the closure if there is none', () => {
     const night = route('65129114', { at: THURSDAY_NIGHT });
     assert.is(night.kind === 'queue' && night.departmentId, 'reception');
     assert.is(night.reason.key, 'route.closedTo');
@@ -144,7 +141,7 @@ spec('a call that comes in', (it) => {
     assert.is(sunday.kind, 'closed');
   });
 
-  it('is an emergency by its number at any hour, and no rule of its caller sends it elsewhere', () => {
+  it('treats an emergency number as an emergency at any hour and ignores caller rules', () => {
     const callers = [{ id: 'pest', number: '+8613800138000', priority: 0, departmentId: 'complaints' }];
     for (const at of [THURSDAY_NOON, THURSDAY_NIGHT, SUNDAY_NOON]) {
       const found = route('120', { at, document: { ...DOCUMENT, callers } });
@@ -152,7 +149,7 @@ spec('a call that comes in', (it) => {
     }
   });
 
-  it('of a caller who is known gets his priority, and his department', () => {
+  it("applies a known caller's priority and department", () => {
     const callers = [
       { id: 'ward', number: '+86138*', priority: 2 },
       { id: 'surgery', number: '+8613800138000', priority: 3, departmentId: 'fever-clinic' },
@@ -167,7 +164,7 @@ spec('a call that comes in', (it) => {
     assert.is(withheld.kind === 'queue' && withheld.priority, 0);
   });
 
-  it('to a number that no rule knows goes where everything else goes, or nowhere', () => {
+  it('routes an unmatched number to the catch-all target, or reports it as unknown', () => {
     assert.is(route('65129999').kind, 'unknown');
     assert.is(route('nobody').kind, 'unknown');
     const otherwise = { departmentId: 'reception', priority: 0, skills: [] };
@@ -175,15 +172,15 @@ spec('a call that comes in', (it) => {
     assert.is(found.kind === 'queue' && found.departmentId, 'reception');
   });
 
-  it('is not kept in a circle of closed departments', () => {
+  it('reports a closure for a cycle of closed departments', () => {
     const closed = { weekly: [], exceptions: [] };
     const departments = DOCUMENT.departments.map((one) => ({ ...one, hours: closed, closedTo: 'reception' }));
     assert.is(route('65129000', { document: { ...DOCUMENT, departments } }).kind, 'closed');
   });
 });
 
-spec('a call that goes out', (it) => {
-  it('takes the trunks of its rule in their order', () => {
+spec('outbound routing', (it) => {
+  it("uses the rule's trunks in order", () => {
     const found = decideOutbound(DOCUMENT, '01065001234');
     assert.equal(found.kind === 'trunks' && [found.number, found.trunkIds], [
       '+861065001234',
@@ -191,23 +188,23 @@ spec('a call that goes out', (it) => {
     ]);
   });
 
-  it('without a rule is refused with its number', () => {
+  it('rejects a number that has no rule and names it', () => {
     const found = decideOutbound(DOCUMENT, '8103');
     assert.is(found.kind, 'refused');
     assert.equal(found.reason.values, { number: '8103' });
   });
 
-  it('is refused where the rule that says most about its number names no trunk', () => {
+  it('rejects a number whose most specific rule has no trunks', () => {
     const abroad = { id: 'satellites', number: '+881*', trunkIds: [] };
     const all = { id: 'all', number: '+*', trunkIds: ['main'] };
-    const document: RoutingDocument = parseRouting({ ...exampleRouting, outbound: [all, abroad] });
+    const document: RoutingConfig = parseRouting({ ...exampleRouting, outbound: [all, abroad] });
     assert.is(decideOutbound(document, '008816312345678').reason.ruleId, 'satellites');
     assert.is(decideOutbound(document, '008816312345678').kind, 'refused');
     assert.is(decideOutbound(document, '004930123456').kind, 'trunks');
   });
 });
 
-spec('a dry run', (it) => {
+spec('routing dry run', (it) => {
   const calls = [
     { callId: '1', dialled: '65129114', caller: '', at: THURSDAY_NOON },
     { callId: '2', dialled: '65129114', caller: '', at: THURSDAY_NOON },
@@ -215,12 +212,12 @@ spec('a dry run', (it) => {
     { callId: '4', dialled: '65129000', caller: '', at: THURSDAY_NOON },
   ];
 
-  it('of the same document changes nothing', () => {
+  it('reports no changes for the same configuration', () => {
     const report = dryRun(DOCUMENT, DOCUMENT, calls);
     assert.equal([report.calls, report.same, report.changed, report.emergenciesLost], [4, 4, [], []]);
   });
 
-  it('says which calls would have gone elsewhere, and warns of emergencies that would be none', () => {
+  it('reports rerouted calls and warns of lost emergencies', () => {
     const numbers = DOCUMENT.numbers.map((rule) => {
       if (rule.id === 'appointment-line') return { ...rule, departmentId: 'reception' };
       return rule.id === 'emergency-inside' ? { ...rule, isEmergency: false } : rule;

@@ -3,18 +3,18 @@ import {
   matchWord,
   readText,
 } from '../../../../../../appliance/call-control/routing/model/match-keywords.js';
-import type { RoutingDocument } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
+import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const DOCUMENT: RoutingDocument = parseRouting(exampleRouting);
+const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
 
 function textDecision(text: string, confidence = 1) {
   return decideTrigger(DOCUMENT, { kind: 'text', text, source: 'call-taker', confidence });
 }
 
-/** What is said, and what becomes of it. */
+/** Sample texts with the expected action and reason. */
 const SENTENCES: readonly (readonly [text: string, action: string, reason: string])[] = [
   ['病人突然昏迷了', 'emergency', 'trigger.word'],
   ['我爸爸胸痛，出冷汗', 'emergency', 'trigger.word'],
@@ -50,7 +50,7 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['', 'none', 'trigger.noWord'],
 ];
 
-spec('what somebody typed or said', (it) => {
+spec('keyword triggers', (it) => {
   for (const [text, action, reason] of SENTENCES) {
     it(`"${text}": ${action}, ${reason}`, () => {
       const decision = textDecision(text);
@@ -58,29 +58,29 @@ spec('what somebody typed or said', (it) => {
     });
   }
 
-  it('counts only when a recogniser is certain enough, and is noted all the same', () => {
+  it('act only above the confidence threshold, but are recorded either way', () => {
     const unsure = textDecision('胸痛', 0.3);
     assert.equal([unsure.action.kind, unsure.reason.key], ['none', 'trigger.uncertain']);
     assert.equal(unsure.reason.values, { word: '胸痛', source: 'call-taker', confidence: '0.3' });
     assert.is(textDecision('胸痛', 0.5).action.kind, 'emergency');
   });
 
-  it('of any length and kind costs no more than its length', () => {
+  it('handle very long and unusual texts', () => {
     const texts = ['胸'.repeat(1e6), 'no '.repeat(1e6), '没有胸痛'.repeat(250_000), '\u0000'.repeat(1e6)];
     for (const text of texts) assert.is(textDecision(text).action.kind, 'none');
   });
 });
 
-spec('a word', (it) => {
-  it('is told as it stands in the table', () => {
+spec('matchWord', (it) => {
+  it('returns the keyword as configured and matches plurals', () => {
     assert.equal(matchWord('Chest Pain', readText('chest pains')), { word: 'Chest Pain', isDenied: false });
     assert.is(matchWord('stroke', readText('strokes of luck'))?.isDenied, false);
     assert.is(matchWord('pas', readText('pass')), undefined);
   });
 });
 
-spec('a key during the queue', (it) => {
-  it('acts by the rule of its department, else by that of all, else not at all', () => {
+spec('DTMF triggers', (it) => {
+  it("use the department's rule, then the global rule, and otherwise do nothing", () => {
     const special = {
       id: 'key-here',
       key: '1',
@@ -97,8 +97,8 @@ spec('a key during the queue', (it) => {
   });
 });
 
-spec("a call-taker's hot key", (it) => {
-  it('is an emergency without any rule', () => {
+spec("the agent's hot key", (it) => {
+  it('raises an emergency without any rule', () => {
     const decision = decideTrigger({ ...DOCUMENT, keys: [], words: [] }, { kind: 'hotKey' });
     assert.is(decision.action.kind, 'emergency');
   });

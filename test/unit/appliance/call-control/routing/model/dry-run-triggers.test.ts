@@ -3,12 +3,12 @@ import {
   joinTriggerReports,
   type PastTrigger,
 } from '../../../../../../appliance/call-control/routing/model/dry-run-triggers.js';
-import type { RoutingDocument } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
+import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const DOCUMENT: RoutingDocument = parseRouting(exampleRouting);
+const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
 const AT = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 
 function typed(callId: string, word: string, changes: Partial<PastTrigger> = {}): PastTrigger {
@@ -28,19 +28,19 @@ function pressed(callId: string, key: string, changes: Partial<PastTrigger> = {}
   return typed(callId, key, { input: 'key', source: 'call', ...changes });
 }
 
-function without(word: string): RoutingDocument {
+function without(word: string): RoutingConfig {
   const words = DOCUMENT.words.map((rule) => ({ ...rule, words: rule.words.filter((one) => one !== word) }));
   return { ...DOCUMENT, words };
 }
 
-spec('a dry run on keys and words', (it) => {
-  it('of the same document changes nothing', () => {
+spec('trigger dry run', (it) => {
+  it('reports no changes for the same configuration', () => {
     const past = [typed('1', '胸痛'), typed('2', 'chest pain'), pressed('3', '2'), pressed('4', '9')];
     const { triggers, same, moves } = dryRunTriggers(DOCUMENT, DOCUMENT, past);
     assert.equal([triggers, same, moves], [4, 4, []]);
   });
 
-  it('says which emergencies a word that is gone would not raise any more', () => {
+  it('reports the emergencies that a removed keyword would no longer raise', () => {
     const past = [typed('1', '胸痛'), typed('1', '胸痛'), typed('2', '胸痛'), typed('3', '昏迷')];
     const report = dryRunTriggers(DOCUMENT, without('胸痛'), past);
     assert.equal(report.moves, [{ input: 'text', word: '胸痛', from: 'emergency', to: 'none', calls: 3 }]);
@@ -49,7 +49,7 @@ spec('a dry run on keys and words', (it) => {
     assert.equal([joined.triggers, joined.moves[0]?.calls, joined.emergenciesLost], [8, 6, ['1', '2']]);
   });
 
-  it('leaves out what the rules did not decide, and emergencies that were none', () => {
+  it('ignores outcomes that the rules did not decide and emergencies that were undone', () => {
     const past = [
       typed('taken back', '胸痛', { isUndone: true }),
       typed('denied', '胸痛', { outcome: 'nothing' }),
@@ -62,14 +62,14 @@ spec('a dry run on keys and words', (it) => {
     assert.equal([report.triggers, report.same, report.emergenciesLost], [1, 0, []]);
   });
 
-  it('knows what a recogniser was too uncertain of, and would be certain enough of now', () => {
+  it('reports matches that a lower confidence threshold would accept', () => {
     const words = DOCUMENT.words.map((rule) => ({ ...rule, confidenceMin: 0.2 }));
     const past = [typed('1', '胸痛', { confidence: 0.3, outcome: 'nothing' })];
     const { moves } = dryRunTriggers(DOCUMENT, { ...DOCUMENT, words }, past);
     assert.equal(moves, [{ input: 'text', word: '胸痛', from: 'none', to: 'emergency', calls: 1 }]);
   });
 
-  it('has a key pressed where the call would wait', () => {
+  it('evaluates a DTMF digit in the queue where the call would wait', () => {
     const here = { id: 'here', key: '1', departmentId: 'reception', action: { kind: 'callback' } } as const;
     const past = [
       pressed('1', '1'),

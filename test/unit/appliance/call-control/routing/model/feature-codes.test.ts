@@ -11,10 +11,10 @@ import {
 } from '../../../../../../appliance/call-control/agents/model/pin-attempts.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-spec('what a call-taker dials', (it) => {
+spec('feature codes', (it) => {
   const dialled: readonly (readonly [text: string, command: object | undefined])[] = [
-    ['*11*4711*1234', { kind: 'login', callTakerId: '4711', pin: '1234' }],
-    ['*11*4711*1234#', { kind: 'login', callTakerId: '4711', pin: '1234' }],
+    ['*11*4711*1234', { kind: 'login', agentId: '4711', pin: '1234' }],
+    ['*11*4711*1234#', { kind: 'login', agentId: '4711', pin: '1234' }],
     ['*12', { kind: 'logout' }],
     ['*13#', { kind: 'ready' }],
     ['*14', { kind: 'notReady', reason: '' }],
@@ -33,26 +33,26 @@ spec('what a call-taker dials', (it) => {
     [`*11*${'1'.repeat(60)}*1`, undefined],
   ];
   for (const [text, command] of dialled) {
-    it(`${text.slice(0, 24)} is ${command === undefined ? 'no command' : JSON.stringify(command)}`, () => {
+    it(`${text.slice(0, 24)} parses as ${command === undefined ? 'no command' : JSON.stringify(command)}`, () => {
       assert.equal(findFeatureCommand(text, DEFAULT_FEATURE_CODES), command);
     });
   }
 
-  it('is written without a PIN, however it was mistyped', () => {
+  it('redacts the PIN however the code is mistyped', () => {
     const written = ['*11*4711*12*34', '*114711*1234', '11*4711*1234#', '1234#', '65129114'].map((text) =>
       withoutPin(text, DEFAULT_FEATURE_CODES),
     );
     assert.equal(written, ['*11', '*11', '*', '*', '65129114']);
   });
 
-  it("is found by the house's own codes", () => {
+  it("uses the hospital's configured codes", () => {
     const codes = { ...DEFAULT_FEATURE_CODES, ready: '*131' };
     assert.equal(findFeatureCommand('*131', codes), { kind: 'ready' });
     assert.is(findFeatureCommand('*13', codes), undefined);
   });
 });
 
-spec('attempts at a PIN', (it) => {
+spec('PIN attempts', (it) => {
   const fail = (times: number, everyMs = 1000) => {
     let attempts = NO_ATTEMPTS;
     for (let time = 0; time < times; time += 1)
@@ -60,18 +60,18 @@ spec('attempts at a PIN', (it) => {
     return attempts;
   };
 
-  it('are free at first, then take longer and longer, up to a bound', () => {
+  it('are free at first, then lock for increasing periods up to a limit', () => {
     const waits = [1, 2, 3, 4, 5, 6, 20, 1000].map((times) => pinWaitMs(fail(times), (times - 1) * 1000));
     assert.equal(waits, [0, 0, 0, 30_000, 60_000, 120_000, 900_000, 900_000]);
   });
 
-  it('are forgotten by the right one, and by time', () => {
+  it('are reset by a correct PIN and by time', () => {
     const right = afterPin(fail(5), true, 10_000, DEFAULT_PIN_RULES);
     assert.equal(right, { ...NO_ATTEMPTS, lastWallMs: 10_000 });
     assert.is(fail(9, DEFAULT_PIN_RULES.forgetMs + 1).failures, 1);
   });
 
-  it('may go on when the time is over', () => {
+  it('are allowed again when the lockout expires', () => {
     assert.is(pinWaitMs(fail(4), 3000 + 30_000), 0);
     assert.is(pinWaitMs(fail(4), 3000 + 29_999), 1);
   });

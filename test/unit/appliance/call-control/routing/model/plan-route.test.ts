@@ -4,9 +4,9 @@ import {
   planOverflow,
   planRoute,
   planTransfer,
-  type RouteQuestion,
+  type RouteQuery,
 } from '../../../../../../appliance/call-control/routing/model/plan-route.js';
-import type { RoutingDocument } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
+import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { exampleSite } from '../../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../../../support/example-calls.js';
@@ -14,9 +14,9 @@ import { assert, spec } from '../../../../../support/spec.js';
 
 const { routing: example, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
 const OTHERWISE = { departmentId: 'reception', priority: 0, skills: [] };
-const catchAll: RoutingDocument = { ...example, otherwise: OTHERWISE };
+const catchAll: RoutingConfig = { ...example, otherwise: OTHERWISE };
 
-function question(dialled: string, routing: RoutingDocument): RouteQuestion {
+function question(dialled: string, routing: RoutingConfig): RouteQuery {
   return {
     telephony,
     routing,
@@ -29,7 +29,7 @@ function question(dialled: string, routing: RoutingDocument): RouteQuestion {
   };
 }
 
-/** Where a plan leads, as a word. */
+/** Summarises a plan as a short string. */
 function lead(plan: ReturnType<typeof planRoute>): string {
   switch (plan.kind) {
     case 'queue':
@@ -44,7 +44,7 @@ function lead(plan: ReturnType<typeof planRoute>): string {
   }
 }
 
-spec('what a seat dials', (it) => {
+spec("routing a seat's call", (it) => {
   for (const [dialled, plain, withOtherwise] of [
     ['8005', 'seat seat-8005', 'seat seat-8005'],
     ['01065129000', 'queue reception', 'queue reception'],
@@ -55,13 +55,13 @@ spec('what a seat dials', (it) => {
     ['120', 'queue emergency', 'queue emergency'],
     ['7777', '404', 'queue reception'],
   ] as const)
-    it(`${dialled} leads to the same place when a rule takes all other numbers, unless nobody knows it`, () => {
+    it(`routes ${dialled} the same with a catch-all rule, unless the number is unknown`, () => {
       assert.is(lead(planTransfer(question(dialled, example))), plain);
       assert.is(lead(planTransfer(question(dialled, catchAll))), withOtherwise);
       assert.is(lead(planRoute('seat', question(dialled, catchAll))), withOtherwise);
     });
 
-  it('gains no priority by a number that its phone claims to have; a trunk is believed', () => {
+  it("ignores a phone's claimed number for priority but trusts a trunk's", () => {
     const callers = [{ id: 'vip', number: '+8613800138000', priority: 5, skills: [] }];
     const claimed = { ...question('01065129000', { ...example, callers }), callerNumber: '13800138000' };
     const priorityOf = (peer: 'seat' | 'trunk'): number | undefined => {
@@ -71,7 +71,7 @@ spec('what a seat dials', (it) => {
     assert.equal([priorityOf('seat'), priorityOf('trunk')], [0, 5]);
   });
 
-  it('a mistyped code, in which may be a PIN, reaches neither a department nor the carrier', () => {
+  it('never sends a mistyped feature code, which may contain a PIN, to a department or carrier', () => {
     const outbound = [{ id: 'any', number: '*', trunkIds: ['main'] }];
     for (const dialled of ['*11*1001**4001#', '*111001*4001', '11*1001*4001#', '**11*1001*4001', '4001#']) {
       const asked = question(dialled, { ...catchAll, outbound });
@@ -79,12 +79,12 @@ spec('what a seat dials', (it) => {
     }
   });
 
-  it('what a rule forbids reaches nobody, also when a rule takes all other numbers', () => {
+  it('rejects a forbidden number even with a catch-all rule', () => {
     const outbound = [{ id: 'mobiles', number: '+861*', trunkIds: [] }];
     assert.is(lead(planTransfer(question('13800138000', { ...catchAll, outbound }))), '404');
   });
 
-  it('reaches the house and help from a phone that may not call outside', () => {
+  it('allows internal and public emergency numbers from a phone that is barred from external calls', () => {
     for (const [dialled, where] of [
       ['01088880000', '403'],
       ['95588', '403'],
@@ -96,17 +96,17 @@ spec('what a seat dials', (it) => {
       assert.is(lead(planRoute('seat', { ...question(dialled, catchAll), callsOutside: false })), where);
   });
 
-  it('an emergency number stays in the house although an outbound rule fits it', () => {
+  it("keeps the hospital's emergency number internal even if an outbound rule matches", () => {
     const outbound = [{ id: 'any', number: '*', trunkIds: ['main'] }];
     assert.is(lead(planTransfer(question('120', { ...catchAll, outbound }))), 'queue emergency');
   });
 });
 
-spec('a call that has waited so long that it goes elsewhere', (it) => {
+spec('overflow and closing', (it) => {
   const closed = { weekly: [], exceptions: [] };
   const place = { departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 1, trigger: undefined };
   const at = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
-  const close = (standIn?: string): RoutingDocument => ({
+  const close = (standIn?: string): RoutingConfig => ({
     ...example,
     departments: example.departments.map(({ id, names }) => ({
       id,
@@ -117,21 +117,21 @@ spec('a call that has waited so long that it goes elsewhere', (it) => {
   });
   const say = (events: ReturnType<typeof planOverflow>): readonly string[] =>
     events.map((event) => (event.kind === 'movedByTrigger' ? `to ${event.place.departmentId}` : event.kind));
-  const kindsOf = (routing: RoutingDocument, trigger?: string): readonly string[] =>
+  const kindsOf = (routing: RoutingConfig, trigger?: string): readonly string[] =>
     say(planOverflow(routing, 'complaints', { ...place, trigger }, at));
 
-  it('waits there, or where somebody stands in, and is told when nobody is there at this hour', () => {
+  it('overflows to the target or its covering department, or ends the call if both are closed', () => {
     assert.equal(kindsOf(example), ['overflowed']);
     assert.equal(kindsOf(close('appointments')), ['overflowed', 'to appointments']);
     assert.equal(kindsOf(close()), ['waitedTooLong']);
   });
 
-  it('waits there whatever the hour when it is an emergency', () => {
+  it('ignores business hours for an emergency', () => {
     assert.equal(kindsOf(close(), 'word'), ['overflowed']);
   });
 
-  it('is where somebody stands in as well when its department has closed meanwhile, or is told', () => {
-    const plan = (routing: RoutingDocument): readonly string[] =>
+  it('moves a call to the covering department when its own closes, or announces the closure', () => {
+    const plan = (routing: RoutingConfig): readonly string[] =>
       say(planClosing(routing, { ...place, departmentId: 'complaints' }, at));
     assert.equal(plan(example), []);
     assert.equal(plan(close('appointments')), ['to appointments']);
@@ -139,7 +139,7 @@ spec('a call that has waited so long that it goes elsewhere', (it) => {
   });
 });
 
-spec('who may be called back', (it) => {
+spec('mayCallBack', (it) => {
   const outbound = [
     { id: 'mobile', number: '+861*', trunkIds: ['main'] },
     { id: 'premium', number: '+86168*', trunkIds: [] },
@@ -154,14 +154,14 @@ spec('who may be called back', (it) => {
     ['01065129000', false, false],
     ['8005', false, false],
   ] as const)
-    it(`${number}: ${isAllowed ? 'anybody' : isUrgentAllowed ? 'an emergency' : 'nobody'}`, () => {
+    it(`${number} may be called back for: ${isAllowed ? 'anybody' : isUrgentAllowed ? 'an emergency' : 'nobody'}`, () => {
       for (const routing of [mobile, { ...catchAll, outbound }]) {
         assert.is(mayCallBack(question(number, routing), false), isAllowed);
         assert.is(mayCallBack(question(number, routing), true), isUrgentAllowed);
       }
     });
 
-  it('is never the number that the house shows, whether it leads anywhere or not', () => {
+  it("never allows the hospital's own caller ID, whether or not it is routed", () => {
     const asked = question('01065129000', { ...mobile, numbers: [] });
     assert.equal([mayCallBack(asked, true), mayCallBack(asked, false)], [false, false]);
   });

@@ -1,6 +1,6 @@
-/** Session timers (RFC 4028) of both sides. */
+/** Tests session timers (RFC 4028) as UAS and as UAC. */
 import { assert, spec } from '../../../../../support/spec.js';
-import { answered, calling, forget, ringing, stage, type CallOnStage } from '../bench-calls.js';
+import { answered, calling, clearReceived, ringing, stage, type CallOnStage } from '../bench-calls.js';
 import { SDP } from '../engine-bench.js';
 
 const POLICY_UAS = { settings: { sessionTimers: { minSe: 90, defaultRefresher: 'uas' as const } } };
@@ -9,12 +9,12 @@ function offer(value: string, more: Record<string, string> = {}) {
   return { headers: { Supported: 'timer', 'Session-Expires': value, ...more } };
 }
 
-/** The peer offered `value` and the call is up. */
+/** Sets up an established incoming call in which the peer offered `value` as Session-Expires. */
 function timed(value: string, options = {}): CallOnStage {
   return answered(stage(options), offer(value));
 }
 
-/** The application called with `headers`, the phone answered with `answer`. */
+/** Sets up an outgoing call that offers a 200 s session timer. The phone's 200 carries the headers in `answer`. */
 function timedCall(answer: Record<string, string>): CallOnStage {
   const on = stage();
   const headers = { Supported: 'timer', 'Session-Expires': '200' };
@@ -24,33 +24,33 @@ function timedCall(answer: Record<string, string>): CallOnStage {
   call.respond(invite, 200, { headers: answer, body: SDP });
   const { dialogId } = on.app.last('200 INVITE');
   on.app.requestInDialog(dialogId, 'ACK');
-  forget(on);
+  clearReceived(on);
   return { ...on, call, dialogId };
 }
 
-spec('what is agreed on when a call comes in', (it) => {
-  it('an interval below our least is refused with 422 and Min-SE (section 9)', () => {
+spec('session timer negotiation for incoming calls', (it) => {
+  it('rejects an interval below the minimum with 422 and Min-SE (section 9)', () => {
     const { app, phone } = ringing(stage(), offer('60'));
     assert.is(phone.received.at(-1)?.status, 422);
     assert.is(phone.received.at(-1)?.minSe, 90);
     assert.is(app.told.length, 0);
   });
 
-  it('a peer that refreshes is told so, and required to know the timer (table 2)', () => {
+  it('confirms the peer as refresher and adds Require: timer (table 2)', () => {
     const { phone } = timed('200;refresher=uac');
     const response = phone.last('200 INVITE');
     assert.equal(response.sessionExpires, { interval: 200, refresher: 'uac' });
     assert.ok(response.require.includes('timer'));
   });
 
-  it('who refreshes when the peer does not say is for the configuration', () => {
+  it('uses the configured refresher if the peer names none', () => {
     assert.is(timed('200').phone.last('200 INVITE').sessionExpires?.refresher, 'uac');
     assert.is(timed('200', POLICY_UAS).phone.last('200 INVITE').sessionExpires?.refresher, 'uas');
     const chosen = timed('200;refresher=uac', POLICY_UAS);
     assert.is(chosen.phone.last('200 INVITE').sessionExpires?.refresher, 'uac');
   });
 
-  it('for a peer that does not know the timer we refresh, and require nothing (table 2)', () => {
+  it('refreshes locally and omits Require if the peer does not support timers (table 2)', () => {
     const on = stage();
     const { phone } = answered(on, { headers: { 'Session-Expires': '200' } });
     const response = phone.last('200 INVITE');
@@ -58,7 +58,7 @@ spec('what is agreed on when a call comes in', (it) => {
     assert.equal(response.require, []);
   });
 
-  it('without an offer there is no timer', async () => {
+  it('starts no timer without Session-Expires', async () => {
     const { bench, app, phone } = answered();
     assert.is(phone.last('200 INVITE').sessionExpires, undefined);
     await bench.advance(10_000_000);
@@ -66,8 +66,8 @@ spec('what is agreed on when a call comes in', (it) => {
   });
 });
 
-spec('a session that we refresh', (it) => {
-  it('is refreshed at half of the interval with the session that is agreed on, and nobody is told', async () => {
+spec('session refreshed by the engine', (it) => {
+  it('refreshes at half the interval with the current SDP, without notifying the application', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     await bench.advance(99_000);
     assert.is(phone.take(), '');
@@ -84,7 +84,7 @@ spec('a session that we refresh', (it) => {
     assert.is(phone.take(), 'INVITE');
   });
 
-  it('is refreshed without a word about media where the peer knows UPDATE (section 7.4)', async () => {
+  it('refreshes with a bodiless UPDATE if the peer allows UPDATE (section 7.4)', async () => {
     const { bench, app, phone, call } = answered(
       stage(),
       offer('200;refresher=uas', { Allow: 'BYE, UPDATE' }),
@@ -97,13 +97,13 @@ spec('a session that we refresh', (it) => {
     await bench.advance(100_000);
     assert.is(phone.take(), 'UPDATE, UPDATE');
     call.respond(phone.last('UPDATE'), 405);
-    assert.is(phone.take(), 'INVITE', 'it only says so');
+    assert.is(phone.take(), 'INVITE', 'falls back to re-INVITE when the peer rejects UPDATE');
     call.respond(phone.last('INVITE'), 200, { body: SDP });
     assert.is(phone.take(), 'ACK');
     assert.is(app.take(), '');
   });
 
-  it('is refreshed with the description that was last said, wherever it was said', async () => {
+  it('refreshes with the last SDP sent, even if it was in a 183 or an ACK', async () => {
     const early = ringing(stage(), {
       headers: { Supported: 'timer, 100rel', 'Session-Expires': '200;refresher=uas' },
     });
@@ -128,7 +128,7 @@ spec('a session that we refresh', (it) => {
     assert.is(late.phone.last('INVITE').body.toString(), answer);
   });
 
-  it('goes on when the refresh is refused by somebody who knows the call, who is asked again', async () => {
+  it('keeps the call and retries when a refresh is rejected with 488 or 500', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     await bench.advance(100_000);
     for (const status of [488, 500]) {
@@ -140,7 +140,7 @@ spec('a session that we refresh', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('is refreshed for longer when the interval is too small for the peer (section 7.4)', async () => {
+  it('retries with a longer interval after a 422 (section 7.4)', async () => {
     const { bench, phone, call } = timed('200;refresher=uas');
     await bench.advance(100_000);
     call.respond(phone.last('INVITE'), 422, { headers: { 'Min-SE': '600' } });
@@ -148,7 +148,7 @@ spec('a session that we refresh', (it) => {
     assert.is(phone.last('INVITE').sessionExpires?.interval, 600);
   });
 
-  it('ends with BYE and Reason when the peer does not know the call any more, and the application is told', async () => {
+  it('sends BYE and notifies the application when a refresh gets 481', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     await bench.advance(100_000);
     call.respond(phone.last('INVITE'), 481);
@@ -157,13 +157,13 @@ spec('a session that we refresh', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('ends when nobody answers the refresh', async () => {
+  it('ends the call when a refresh times out', async () => {
     const { bench, app } = timed('200;refresher=uas');
     await bench.advance(132_000);
     assert.is(app.take(), 'unsolicited BYE');
   });
 
-  it('tries again after 491 (RFC 3261 14.1), on a wall clock that stands still as well', async () => {
+  it('retries after 491 (RFC 3261 14.1), even if the wall clock does not advance', async () => {
     const { bench, phone, call } = timed('200;refresher=uas');
     await bench.advance(100_000);
     call.respond(phone.last('INVITE'), 491);
@@ -172,7 +172,7 @@ spec('a session that we refresh', (it) => {
     assert.is(phone.take(), 'INVITE');
   });
 
-  it('goes on while the peer has lost its connection, and ends when it stays away until the session expires', async () => {
+  it('tolerates an unreachable peer until the session expires', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     bench.isDown = () => true;
     await bench.advance(190_000);
@@ -189,7 +189,7 @@ spec('a session that we refresh', (it) => {
     assert.is(app.take(), 'unsolicited BYE');
   });
 
-  it('is not refreshed twice when the peer re-INVITEs meanwhile', async () => {
+  it('restarts the timer when the peer sends a re-INVITE', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     await bench.advance(90_000);
     call.request('INVITE', { ...offer('200;refresher=uas'), body: SDP });
@@ -202,7 +202,7 @@ spec('a session that we refresh', (it) => {
     assert.is(phone.take(), 'INVITE');
   });
 
-  it('waits with its refresh while the application changes the call', async () => {
+  it("defers the refresh while the application's re-INVITE is pending", async () => {
     const { bench, app, phone, call, dialogId } = timed('200;refresher=uas');
     await bench.advance(99_900);
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
@@ -211,15 +211,15 @@ spec('a session that we refresh', (it) => {
     call.respond(phone.last('INVITE'), 200, { body: SDP });
   });
 
-  it('as the caller, too, when the answer says so (section 7.2)', async () => {
+  it('refreshes as the caller if the 2xx names the UAC as refresher (section 7.2)', async () => {
     const { bench, phone } = timedCall({ 'Session-Expires': '200;refresher=uac', Require: 'timer' });
     await bench.advance(100_000);
     assert.is(phone.take(), 'INVITE');
   });
 });
 
-spec('a session that the peer refreshes', (it) => {
-  it('ends a little before its interval with BYE, and the application is told (section 10)', async () => {
+spec('session refreshed by the peer', (it) => {
+  it('sends BYE shortly before expiry and notifies the application (section 10)', async () => {
     const { bench, app, phone } = timed('200;refresher=uac');
     await bench.advance(167_900);
     assert.is(phone.take(), '');
@@ -229,7 +229,7 @@ spec('a session that the peer refreshes', (it) => {
     assert.is(app.take(), 'unsolicited BYE');
   });
 
-  it('by a third of a short interval before its end', async () => {
+  it('ends a short session a third of its interval before expiry', async () => {
     const { bench, app } = timed('90;refresher=uac');
     await bench.advance(59_900);
     assert.is(app.take(), '');
@@ -237,7 +237,7 @@ spec('a session that the peer refreshes', (it) => {
     assert.is(app.take(), 'unsolicited BYE');
   });
 
-  it('goes on with each re-INVITE of the peer', async () => {
+  it('extends the session on each re-INVITE', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uac');
     for (let round = 0; round < 4; round += 1) {
       await bench.advance(100_000);
@@ -248,7 +248,7 @@ spec('a session that the peer refreshes', (it) => {
     assert.ok(!app.take().includes('unsolicited'));
   });
 
-  it('goes on with each UPDATE of the peer, whose 2xx says the timer again', async () => {
+  it('extends the session on each UPDATE and repeats Session-Expires in the 2xx', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uac');
     for (let round = 0; round < 4; round += 1) {
       await bench.advance(100_000);
@@ -259,27 +259,27 @@ spec('a session that the peer refreshes', (it) => {
     assert.ok(!app.take().includes('unsolicited'));
   });
 
-  it('has no timer any more when a change of the peer offers none (section 7.2)', async () => {
+  it("stops the timer if the peer's re-INVITE has no Session-Expires (section 7.2)", async () => {
     const { bench, app, phone, call } = timed('200;refresher=uac');
     call.request('INVITE', { body: SDP });
     app.answer('INVITE', 200, {}, SDP);
     call.ack(phone.last('200 INVITE'));
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     await bench.advance(1_000_000);
     assert.is(app.take(), '');
   });
 
-  it('has no timer any more when the answer to a change of ours says none (section 7.2)', async () => {
+  it('stops the timer if the 2xx to a re-INVITE has no Session-Expires (section 7.2)', async () => {
     const { bench, app, phone, call, dialogId } = timedCall({ 'Session-Expires': '200;refresher=uas' });
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(phone.last('INVITE'), 200, { body: SDP });
     app.requestInDialog(dialogId, 'ACK');
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     await bench.advance(1_000_000);
     assert.is(app.take(), '');
   });
 
-  it('is asked for again in every change of the application, with the roles as they are (section 7.4)', () => {
+  it("adds the current interval and refresher to the application's re-INVITE and UPDATE (section 7.4)", () => {
     const { app, phone, dialogId } = timedCall({ 'Session-Expires': '200;refresher=uas' });
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     assert.equal(phone.last('INVITE').sessionExpires, { interval: 200, refresher: 'uas' });
@@ -290,7 +290,7 @@ spec('a session that the peer refreshes', (it) => {
     assert.is(phone.last('INFO').sessionExpires, undefined);
   });
 
-  it('is not ended by a wall clock that jumps', async () => {
+  it('is unaffected by a wall clock jump', async () => {
     const { bench, app } = timed('200;refresher=uac');
     bench.clock.jumpWall(3_600_000);
     await bench.advance(100_000);
@@ -299,7 +299,7 @@ spec('a session that the peer refreshes', (it) => {
     assert.is(app.take(), 'unsolicited BYE');
   });
 
-  it('refuses an interval in a later request that is too small with 422, the call goes on', () => {
+  it('rejects a short interval in a later request with 422 and keeps the call', () => {
     const { app, phone, call } = timed('200;refresher=uac');
     call.request('INVITE', { ...offer('30'), body: SDP });
     call.request('UPDATE', offer('30'));
@@ -308,8 +308,8 @@ spec('a session that the peer refreshes', (it) => {
   });
 });
 
-spec('a session without an application', (it) => {
-  it('is refreshed all the same', async () => {
+spec('session timers without application involvement', (it) => {
+  it('refreshes the session after its application disconnects', async () => {
     const { bench, app, phone, call } = timed('200;refresher=uas');
     bench.loseApplication(app);
     await bench.advance(100_000);
@@ -317,7 +317,7 @@ spec('a session without an application', (it) => {
     assert.is(phone.take(), 'INVITE, ACK');
   });
 
-  it('the caller that asks for no timer gets none', async () => {
+  it('starts no timer for an outgoing call that requests none', async () => {
     const { bench, app, call, invite } = calling();
     call.respond(invite, 200, { body: SDP });
     app.requestInDialog(app.last('200 INVITE').dialogId, 'ACK');

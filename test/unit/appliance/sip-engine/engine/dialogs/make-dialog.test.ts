@@ -1,4 +1,4 @@
-/** Dialogs made of messages (RFC 3261 12.1), and what later messages change of them (12.2). */
+/** Tests how dialogs are created from messages (RFC 3261 12.1) and updated by later ones (12.2). */
 import {
   findContact,
   learnFromResponse,
@@ -31,8 +31,8 @@ function uac(response: SipMessage, request = requestOf('INVITE', {}, 'v=0')): Di
   return makeUacDialog({ ...COMMON, request, response, flow: FLOW, natDetection: true });
 }
 
-spec('the dialog of a UAS (12.1.1)', (it) => {
-  it('has the peer of From, us of To, and no tags in either', () => {
+spec('UAS dialog (12.1.1)', (it) => {
+  it('takes the remote party from From and the local party from To, without tags', () => {
     const dialog = uas(requestOf('INVITE', {}, 'v=0'));
     assert.equal([dialog.remoteParty, dialog.remoteTag], ['"Alice" <sip:alice@hospital.example>', 'from-1']);
     assert.equal([dialog.localParty, dialog.localTag], ['<sip:100@hospital.example>', 'ours']);
@@ -43,18 +43,18 @@ spec('the dialog of a UAS (12.1.1)', (it) => {
     assert.equal(dialog.appTags, ['desk']);
   });
 
-  it('has the Record-Route in its order', () => {
+  it('keeps the Record-Route order', () => {
     const dialog = uas(requestOf('INVITE', { 'Record-Route': ROUTES }));
     assert.equal(dialog.routeSet, ['<sip:p1;lr>', '<sip:p2;lr>', '<sip:p3;lr>']);
   });
 
-  it('is a subscription when SUBSCRIBE makes it', () => {
+  it('is a subscription if created by SUBSCRIBE', () => {
     assert.is(uas(requestOf('SUBSCRIBE')).kind, 'SUBSCRIBE');
   });
 });
 
-spec('the dialog of a UAC (12.1.2)', (it) => {
-  it('has us of From, the peer of To, and the target of the Contact', () => {
+spec('UAC dialog (12.1.2)', (it) => {
+  it('takes the local party from From, the remote party from To and the target from Contact', () => {
     const dialog = uac(responseOf(180, 'INVITE', { Contact: '<sip:bob@10.77.1.60>' }, 'v=1'));
     assert.equal([dialog.localParty, dialog.localTag], ['"Alice" <sip:alice@hospital.example>', 'from-1']);
     assert.equal([dialog.remoteParty, dialog.remoteTag], ['<sip:100@hospital.example>', 'to-1']);
@@ -64,21 +64,21 @@ spec('the dialog of a UAC (12.1.2)', (it) => {
     assert.is(dialog.localContact, '<sip:alice@10.77.1.50>');
   });
 
-  it('has the Record-Route in reverse', () => {
+  it('reverses the Record-Route order', () => {
     const dialog = uac(responseOf(200, 'INVITE', { 'Record-Route': ROUTES }));
     assert.equal(dialog.routeSet, ['<sip:p3;lr>', '<sip:p2;lr>', '<sip:p1;lr>']);
   });
 
-  it('takes UPDATE when the answer says so', () => {
+  it('records UPDATE support from the Allow header', () => {
     assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK,UPDATE' })).takesUpdate, true);
     assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK, BYE' })).takesUpdate, false);
   });
 
-  it('sends to the Request-URI when the response has no Contact', () => {
+  it('uses the Request-URI as target if the response has no Contact', () => {
     assert.is(uac(responseOf(180, 'INVITE', { Contact: undefined })).remoteTarget, 'sip:100@10.77.0.11');
   });
 
-  it('takes route and target of the 2xx for those of the 180 (13.2.2.4)', () => {
+  it('replaces the route set and target of the 180 with those of the 2xx (13.2.2.4)', () => {
     const dialog = uac(responseOf(180, 'INVITE', { 'Record-Route': ROUTES }, 'v=1'));
     learnFromResponse(dialog, responseOf(200, 'INVITE', { Contact: '<sip:bob@10.77.1.61>' }), true);
     assert.equal(dialog.routeSet, []);
@@ -86,7 +86,7 @@ spec('the dialog of a UAC (12.1.2)', (it) => {
     assert.is(dialog.remoteSdp?.body, 'v=1');
   });
 
-  it('of a NOTIFY has its sender for peer, and its Record-Route in its order (RFC 6665 4.1.2.4)', () => {
+  it('takes the peer and the unreversed route set from a NOTIFY that creates it (RFC 6665 4.1.2.4)', () => {
     const headers = { To: '<sip:100@x>;tag=ours', 'Record-Route': ROUTES, Contact: '<sip:n@10.77.1.62>' };
     const notify = requestOf('NOTIFY', headers);
     const request = requestOf('SUBSCRIBE');
@@ -104,28 +104,28 @@ spec('NAT detection (facts 2.7)', (it) => {
     flow: Partial<SipFlow> = {},
   ): boolean => uas(requestOf('INVITE', { Contact: contact, ...more }), { ...FLOW, ...flow }).isNated;
 
-  it('finds a Contact with another host than the one that the request came from', () => {
+  it('detects a Contact host that differs from the source address', () => {
     assert.is(isNated('<sip:a@192.168.1.2>'), true);
     assert.is(isNated('<sip:a@10.77.1.50:5062>'), false);
     assert.is(isNated('<sip:a@10.77.1.50>'), false);
     assert.is(isNated('<sip:a@10.77.1.50:5060>'), false);
   });
 
-  it('does not look behind a proxy, nor over TCP, nor when it is off', () => {
+  it('does not apply behind a proxy, over TCP or when disabled', () => {
     assert.is(isNated('<sip:a@192.168.1.2>', { 'Record-Route': '<sip:p;lr>' }), false);
     assert.is(isNated('<sip:a@192.168.1.2>', {}, { protocol: 'tcp', isReliable: true }), false);
     assert.is(uas(requestOf('INVITE', { Contact: '<sip:a@192.168.1.2>' }), FLOW, false).isNated, false);
   });
 
-  it('compares IPv6 addresses by what they mean', () => {
+  it('compares IPv6 addresses in normalised form', () => {
     const flow = { remoteAddress: '2001:db8::1' };
     assert.is(isNated('<sip:a@[2001:DB8:0::1]>', {}, flow), false);
     assert.is(isNated('<sip:a@[2001:db8::2]>', {}, flow), true);
   });
 });
 
-spec('a target refresh (12.2.1.2, 12.2.2)', (it) => {
-  it('moves the target and keeps the route', () => {
+spec('target refresh (12.2.1.2, 12.2.2)', (it) => {
+  it('updates the target and keeps the route set', () => {
     const dialog = uas(requestOf('INVITE', { 'Record-Route': ROUTES }));
     const before = dialog.routeSet;
     refreshTarget(dialog, requestOf('INVITE', { Contact: '<sip:a@10.77.1.51>' }), FLOW, true);
@@ -133,13 +133,13 @@ spec('a target refresh (12.2.1.2, 12.2.2)', (it) => {
     assert.equal(dialog.routeSet, before);
   });
 
-  it('without a Contact changes nothing', () => {
+  it('changes nothing without a Contact', () => {
     const dialog = uas(requestOf('INVITE'));
     refreshTarget(dialog, requestOf('UPDATE', { Contact: undefined }), { ...FLOW, remotePort: 9 }, true);
     assert.equal([dialog.remoteTarget, dialog.flow.remotePort], ['sip:alice@10.77.1.50', 5060]);
   });
 
-  it('takes the new way, as of a phone that has a new connection', () => {
+  it('adopts the new flow, as when a phone has reconnected', () => {
     const dialog = uas(requestOf('INVITE'));
     const again = requestOf('INVITE', { Contact: '<sip:alice@192.168.1.2>' });
     refreshTarget(dialog, again, { ...FLOW, remotePort: 40_000 }, true);
@@ -147,8 +147,8 @@ spec('a target refresh (12.2.1.2, 12.2.2)', (it) => {
   });
 });
 
-spec('the Contact of a message', (it) => {
-  it('is the first, and none where there is * or nothing', () => {
+spec('findContact', (it) => {
+  it('returns the first Contact, or undefined for * or a missing header', () => {
     assert.is(findContact(requestOf('INVITE', { Contact: '<sip:a@b>, <sip:c@d>' }))?.uri, 'sip:a@b');
     assert.is(findContact(requestOf('REGISTER', { Contact: '*' })), undefined);
     assert.is(findContact(requestOf('INFO', { Contact: undefined })), undefined);

@@ -3,7 +3,10 @@ import { EngineBench, SDP } from '../engine-bench.js';
 
 const TAGS = { tags: ['desk'] };
 
-/** A call of an application that is gone, which had stored a payload with it; another one with its tags is there. */
+/**
+ * Sets up a call whose application stored a dialog payload and then disconnected. A successor with the same tags is
+ * connected.
+ */
 function left(payload = 'call 17') {
   const bench = new EngineBench({ cdrs: true });
   const first = bench.application(TAGS);
@@ -20,8 +23,8 @@ function left(payload = 'call 17') {
   return { bench, phone, call, dialogId, next };
 }
 
-spec('requests in a dialog that waits for its adoption', (it) => {
-  it('are given to whoever adopts it, in the order they came, and not before', () => {
+spec('requests in a dialog that awaits adoption', (it) => {
+  it('queues them until adoption and then delivers them in order', () => {
     const { call, dialogId, next, phone } = left();
     call.request('INFO');
     call.request('INVITE', { body: SDP });
@@ -34,20 +37,20 @@ spec('requests in a dialog that waits for its adoption', (it) => {
     assert.ok(phone.take().endsWith('200 BYE'));
   });
 
-  it('are given to whoever speaks in it', () => {
+  it('delivers them to an application that sends a request in the dialog', () => {
     const { call, dialogId, next } = left();
     call.request('INFO');
     next.requestInDialog(dialogId, 'OPTIONS');
     assert.is(next.take(), 'sent OPTIONS, INFO');
   });
 
-  it('are not held back from an application that stores nothing and so adopts nothing', () => {
+  it('delivers them immediately if no payload was stored, because no adoption will follow', () => {
     const { call, next } = left('');
     call.request('INFO');
     assert.is(next.take(), 'INFO');
   });
 
-  it('of a call that nobody adopts: it ends with its BYE, and a change of it may be asked for again', async () => {
+  it('answers a re-INVITE with 500 and Retry-After, and a BYE with 200, if no application adopts the call', async () => {
     const { bench, call, next, phone } = left();
     call.request('INVITE', { body: SDP });
     await bench.advance(5100);
@@ -59,13 +62,13 @@ spec('requests in a dialog that waits for its adoption', (it) => {
     await bench.advance(3000);
     assert.is(phone.take(), '');
     await bench.advance(2100);
-    // The 100 is that of a request that takes long (RFC 4320 4.1).
+    // The 100 is sent because the non-INVITE request has been pending for long (RFC 4320 4.1).
     assert.is(phone.take(), '100 BYE, 200 BYE');
     assert.is(bench.engine.counts().dialogs.uas, 0);
     assert.is(next.take(), '');
   });
 
-  it('that are cancelled meanwhile are given to nobody', () => {
+  it('does not deliver a request that is cancelled while queued', () => {
     const { call, dialogId, next, phone } = left();
     call.request('INVITE', { body: SDP });
     call.cancel();
@@ -74,7 +77,7 @@ spec('requests in a dialog that waits for its adoption', (it) => {
     assert.is(next.told.filter(({ name }) => name === 'INVITE').length, 0);
   });
 
-  it('that were answered otherwise make room for others', () => {
+  it('frees the queue slot of a request that has already been answered', () => {
     const { call, dialogId, next } = left();
     for (let count = 0; count < 40; count += 1) {
       call.request('INVITE', { body: SDP });
@@ -88,7 +91,7 @@ spec('requests in a dialog that waits for its adoption', (it) => {
     );
   });
 
-  it('are two BYEs, of which the call has one end', () => {
+  it('answers two BYEs but ends the call once', () => {
     const { bench, call, dialogId, next, phone } = left();
     const recorder = bench.application({ routes: ['cdr:stop'] });
     call.request('BYE');
@@ -99,7 +102,7 @@ spec('requests in a dialog that waits for its adoption', (it) => {
     assert.equal(recorder.take(), 'cdr:stop normal-release');
   });
 
-  it('are not kept without end: a flood in one dialog is refused', () => {
+  it('queues at most 16 per dialog and rejects the rest with 500', () => {
     const { call, dialogId, next, phone } = left();
     for (let count = 0; count < 20; count += 1) call.request('INFO');
     assert.is(phone.take(), Array(4).fill('500 INFO').join(', '));

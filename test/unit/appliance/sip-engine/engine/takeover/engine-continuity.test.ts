@@ -1,11 +1,13 @@
-/** Calls that outlive the node or the application that handled them (continuity.md, rules 2 and 11 to 14). */
+/**
+ * Tests that calls survive the loss of the node or application that handled them (continuity.md, rules 2 and 11 to 14).
+ */
 import { FakeClock } from '../../../../../../cluster/base/clock.js';
 import { FakeContinuity } from '../../../../../support/fakes/fake-continuity.js';
 import { assert, assertRejects, spec } from '../../../../../support/spec.js';
 import { answered, stage, type Stage } from '../bench-calls.js';
-import { EngineBench, GIVE_UP_MS, SDP, type BenchOptions } from '../engine-bench.js';
+import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP, type BenchOptions } from '../engine-bench.js';
 import type { VirtualApplication } from '../virtual-application.js';
-import type { PhoneCall, RequestSaid } from '../virtual-phone.js';
+import type { PhoneCall, PhoneRequestOptions } from '../virtual-phone.js';
 
 const TAGS = { tags: ['desk'] };
 
@@ -35,7 +37,7 @@ interface PairedCall extends Paired {
   readonly call: PhoneCall;
 }
 
-async function paired(said: RequestSaid = {}, options: BenchOptions = {}): Promise<PairedCall> {
+async function paired(said: PhoneRequestOptions = {}, options: BenchOptions = {}): Promise<PairedCall> {
   const on = pairedStage(options);
   const call = on.phone.call();
   call.invite(said);
@@ -44,7 +46,7 @@ async function paired(said: RequestSaid = {}, options: BenchOptions = {}): Promi
 }
 
 async function pairedAnswered(
-  said: RequestSaid = {},
+  said: PhoneRequestOptions = {},
   options: BenchOptions = {},
 ): Promise<PairedCall & { readonly dialogId: string }> {
   const all = await paired(said, options);
@@ -56,7 +58,7 @@ async function pairedAnswered(
   return { ...all, dialogId };
 }
 
-/** Node a is gone, its address has come to b. */
+/** Simulates the failure of node a and the takeover of its address by node b. */
 async function takeOver({ a, b, phone }: Paired, generation = 1) {
   a.isDown = () => true;
   const report = b.engine.takeOver('a', generation);
@@ -65,7 +67,7 @@ async function takeOver({ a, b, phone }: Paired, generation = 1) {
   return report;
 }
 
-spec('a 2xx and the partner (rule 12)', (it) => {
+spec('holding a 2xx for replication (rule 12)', (it) => {
   const heldBy = async (delayMs: number): Promise<number[]> => {
     const { a, app, stores, clock } = await paired();
     stores[0].setDelayMs(delayMs);
@@ -75,7 +77,7 @@ spec('a 2xx and the partner (rule 12)', (it) => {
     return a.times('200 INVITE').map((atMs) => atMs - startMs);
   };
 
-  it('waits until the partner holds its dialog', async () => {
+  it('waits until the partner has stored the dialog', async () => {
     assert.equal(await heldBy(20), [20]);
   });
 
@@ -83,7 +85,7 @@ spec('a 2xx and the partner (rule 12)', (it) => {
     assert.equal(await heldBy(1000), [30]);
   });
 
-  it('does not wait when there is known to be no partner', async () => {
+  it('does not wait if the partner is known to be absent', async () => {
     const { a, app, stores } = await paired();
     stores[0].setDelayMs(1000);
     stores[0].setState('alone');
@@ -93,14 +95,14 @@ spec('a 2xx and the partner (rule 12)', (it) => {
     assert.equal(a.engine.counts().held.alone, 1);
   });
 
-  it('leaves within the same turn without continuity', () => {
+  it('sends synchronously when continuity is disabled', () => {
     const { app, phone } = stage();
     phone.call().invite();
     app.answer('INVITE', 200, {}, SDP);
     assert.is(phone.take(), '100 INVITE, 200 INVITE');
   });
 
-  it('is echoed to the application when it has left, not before', async () => {
+  it('echoes the 2xx to the application only after sending it', async () => {
     const { a, app, stores } = await paired();
     stores[0].setDelayMs(20);
     app.take();
@@ -110,7 +112,7 @@ spec('a 2xx and the partner (rule 12)', (it) => {
     assert.is(app.take(), 'sent 200 INVITE');
   });
 
-  it('is not given a second time, and not by somebody else, while it waits', async () => {
+  it('rejects a second final response while the 2xx is held', async () => {
     const { a, app, phone, stores } = await paired();
     stores[0].setDelayMs(20);
     phone.take();
@@ -121,7 +123,7 @@ spec('a 2xx and the partner (rule 12)', (it) => {
     assert.ok(app.take().includes('NOK Response not sent'));
   });
 
-  it('that the caller has given up by BYE meanwhile becomes a 487', async () => {
+  it('sends 487 instead if the caller sends BYE while the 2xx is held', async () => {
     const { a, app, phone, call, stores } = await paired();
     app.answer('INVITE', 180);
     call.learn(phone.last('180 INVITE'));
@@ -136,8 +138,8 @@ spec('a 2xx and the partner (rule 12)', (it) => {
   });
 });
 
-spec('a 100 and the partner (rule 14)', (it) => {
-  it('leaves when the partner holds the INVITE', async () => {
+spec('holding a 100 for replication (rule 14)', (it) => {
+  it('sends the 100 once the partner has stored the INVITE', async () => {
     const { a, phone, stores } = pairedStage();
     stores[0].setDelayMs(40);
     phone.call().invite();
@@ -145,7 +147,7 @@ spec('a 100 and the partner (rule 14)', (it) => {
     assert.equal(a.times('100 INVITE'), [40]);
   });
 
-  it('leaves after 150 ms otherwise', async () => {
+  it('sends the 100 after 150 ms at the latest', async () => {
     const { a, phone, stores } = pairedStage();
     stores[0].setDelayMs(10_000);
     phone.call().invite();
@@ -153,7 +155,7 @@ spec('a 100 and the partner (rule 14)', (it) => {
     assert.equal(a.times('100 INVITE'), [150]);
   });
 
-  it('is not sent after something better; a 180 does not wait', async () => {
+  it('sends a 180 immediately and drops the held 100', async () => {
     const { a, app, phone, stores } = pairedStage();
     stores[0].setDelayMs(40);
     phone.call().invite();
@@ -164,8 +166,8 @@ spec('a 100 and the partner (rule 14)', (it) => {
   });
 });
 
-spec('the store', (it) => {
-  it('holds a call as long as it lasts, and nothing of it afterwards', async () => {
+spec('live state', (it) => {
+  it('stores a call while it lasts and removes all its records afterwards', async () => {
     const { a, app, call, stores } = await pairedAnswered();
     assert.ok(stores[0].readAll('a').some(({ key }) => key.startsWith('d/')));
     call.request('BYE');
@@ -175,7 +177,7 @@ spec('the store', (it) => {
     assert.equal(stores[0].readAll('a'), []);
   });
 
-  it('holds a registration until the phone takes itself off', () => {
+  it('stores a registration until the phone unregisters', () => {
     const { a, stores, phone } = pairedStage();
     const registrar = a.application({ routes: ['register'] });
     for (const [seconds, kept] of [
@@ -188,14 +190,14 @@ spec('the store', (it) => {
     }
   });
 
-  it('forgets what an engine had written that was dead when its address went', async () => {
+  it('discards the records of an engine that was down when its address moved', async () => {
     const all = await pairedAnswered();
     const ringing = all.phone.call();
     ringing.invite();
     await takeOver(all);
     all.call.request('BYE');
     ringing.cancel();
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     const next = new EngineBench({ clock: all.clock, continuity: all.stores[0], seed: 'node a again' });
     next.application(TAGS);
     next.moveHere(all.phone);
@@ -207,7 +209,7 @@ spec('the store', (it) => {
     assert.equal([keys.length, keys[0]?.startsWith('t/')], [1, true]);
   });
 
-  it('is filled again when it comes back empty', async () => {
+  it('is repopulated after it restarts empty', async () => {
     const { stores, a, phone } = await pairedAnswered();
     phone.call().invite();
     await a.settle();
@@ -223,8 +225,8 @@ spec('the store', (it) => {
   });
 });
 
-spec('a takeover: calls that are up', (it) => {
-  it('go on: requests of the peer reach the application with the same tags, under the same name', async () => {
+spec('takeover: established calls', (it) => {
+  it("delivers the peer's requests to an application with the same tags, under the same dialog ID", async () => {
     const all = await pairedAnswered();
     const next = all.b.application(TAGS);
     const report = await takeOver(all);
@@ -240,7 +242,7 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.b.engine.counts().dialogs.uas, 0);
   });
 
-  it('go on: our requests carry tags and route of before, and a CSeq with a gap of 100', async () => {
+  it('sends requests with the original tags and route and a CSeq gap of up to 100', async () => {
     const all = await pairedAnswered();
     all.app.requestInDialog(all.dialogId, 'INFO');
     all.call.respond(all.phone.last('INFO'), 200);
@@ -255,23 +257,23 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.b.sent.at(-1)?.flow.localAddress, '10.77.0.11');
   });
 
-  it('take the last request again when its answer died, for 32 s; an older one gets 500', async () => {
+  it('accepts the last CSeq again for 32 s in case its response was lost, and rejects a lower one with 500', async () => {
     const all = await pairedAnswered();
     all.call.request('INFO');
     const next = all.b.application(TAGS);
     await takeOver(all);
-    // The dialog was written down before the INFO; with the ACK it was at CSeq 1.
+    // The snapshot was written at the ACK, with CSeq 1, before the INFO arrived.
     all.call.request('INFO', { cseq: 1 });
     all.call.request('INFO', { cseq: 0 });
     assert.is(next.take(), 'INFO');
     assert.ok(all.phone.take().endsWith('500 INFO'));
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     all.phone.take();
     all.call.request('INFO', { cseq: 1 });
     assert.is(all.phone.take(), '500 INFO');
   });
 
-  it('that were ended before are not there', async () => {
+  it('does not import a call that had already ended', async () => {
     const all = await pairedAnswered();
     all.call.request('BYE');
     all.app.answer('BYE', 200);
@@ -279,14 +281,14 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(report.dialogs, 0);
   });
 
-  it('are written into the own store under the new generation (rule 11)', async () => {
+  it('writes imported dialogs to the local store under the new generation (rule 11)', async () => {
     const all = await pairedAnswered();
     await takeOver(all, 7);
     const record = all.stores[1].readAll('a').find(({ key }) => key.startsWith('d/'))?.record ?? '{}';
     assert.is((JSON.parse(record) as { gen: number }).gen, 7);
   });
 
-  it('survive a second takeover, back to a node that has been started again', async () => {
+  it('survives a second takeover by the restarted original node', async () => {
     const all = await pairedAnswered();
     await takeOver(all);
     const again = new EngineBench({ clock: all.clock, continuity: all.stores[0], seed: 'node a again' });
@@ -298,15 +300,15 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(app.take(), 'BYE');
   });
 
-  it('wait for their dialog while the records are read', async () => {
+  it('holds in-dialog requests while the records are being read', async () => {
     const all = await pairedAnswered();
     const next = all.b.application(TAGS);
     const report = all.b.engine.takeOver('a', 1);
     all.b.moveHere(all.phone);
     all.call.request('BYE');
-    const stranger = all.phone.call();
-    stranger.remoteTag = 'a-unknown';
-    stranger.request('BYE');
+    const unrelated = all.phone.call();
+    unrelated.remoteTag = 'a-unknown';
+    unrelated.request('BYE');
     assert.is(all.phone.take(), '');
     await report;
     assert.is(next.take(), 'BYE');
@@ -314,7 +316,7 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.phone.take(), '481 BYE, 200 BYE');
   });
 
-  it('wait for their dialog also when the address is here before the order to take over', async () => {
+  it('holds in-dialog requests if the address arrives before the takeover command', async () => {
     const all = await pairedAnswered();
     const next = all.b.application(TAGS);
     all.b.moveHere(all.phone);
@@ -331,7 +333,7 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.phone.take(), '481 BYE');
   });
 
-  it('by which a peer asks whether the call is there still wait for it as well', async () => {
+  it('holds an in-dialog OPTIONS until the takeover as well', async () => {
     const all = await pairedAnswered();
     const next = all.b.application({ ...TAGS, routes: ['invite', 'options'] });
     all.b.moveHere(all.phone);
@@ -341,27 +343,27 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(next.last('OPTIONS').dialogId, all.dialogId);
   });
 
-  it('are forgotten where the address has been, unless it has come back', async () => {
+  it('drops dialogs on the previous owner unless the address has returned', async () => {
     const all = await pairedAnswered();
     await takeOver(all, 2);
-    all.b.engine.letGo('a', 1);
-    all.a.engine.letGo('a', 2);
+    all.b.engine.release('a', 1);
+    all.a.engine.release('a', 2);
     await all.b.advance(10_000);
     assert.is(all.a.engine.counts().dialogs.uas, 1);
-    all.b.engine.forgetLeft('a', 1);
-    all.a.engine.forgetLeft('a', 2);
+    all.b.engine.forgetReleased('a', 1);
+    all.a.engine.forgetReleased('a', 2);
     assert.is(all.b.engine.counts().dialogs.uas, 1);
     assert.is(all.a.engine.counts().dialogs.uas, 0);
     assert.is(all.phone.take(), '');
   });
 
-  it('go on where they were when the partner has died before it had taken them', async () => {
+  it('resumes calls on the original node if the partner fails before taking them over', async () => {
     const all = await pairedAnswered();
     const early = all.phone.call();
     early.invite();
     await all.a.settle();
     all.app.take();
-    all.a.engine.letGo('a', 1);
+    all.a.engine.release('a', 1);
     await all.a.engine.takeOver('a', 2, true);
     assert.is(all.app.take(), 'INVITE');
     all.app.command('dialogs|desk');
@@ -375,13 +377,13 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.app.take(), 'BYE');
   });
 
-  it('ring on when their address goes to the partner and comes back', async () => {
+  it('keeps a call ringing when its address moves to the partner and back', async () => {
     const all = await paired();
     all.app.take();
     await takeOver(all);
     const there = all.b.application(TAGS);
     assert.is(there.take(), 'INVITE');
-    all.a.engine.letGo('a', 1);
+    all.a.engine.release('a', 1);
     all.a.isDown = () => false;
     const back = all.a.engine.takeOver('a', 2);
     all.a.moveHere(all.phone);
@@ -393,7 +395,7 @@ spec('a takeover: calls that are up', (it) => {
     assert.ok(all.phone.take().endsWith('200 INVITE'));
   });
 
-  it('are offered to nobody where their address is not', async () => {
+  it('does not offer a pending INVITE on a node that no longer holds the address', async () => {
     const clock = new FakeClock();
     let isHere = true;
     const bench = new EngineBench({ clock, isHeld: () => isHere });
@@ -406,11 +408,11 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(bench.application(TAGS).take(), '');
   });
 
-  it('leave those alone that have come since the address is here, however late the order comes', async () => {
+  it('keeps calls that arrived between the address move and a late takeover command', async () => {
     let isHere = false;
     const all = await pairedAnswered({}, { isHeld: () => isHere });
     const next = all.b.application(TAGS);
-    all.b.engine.lookForAddresses();
+    all.b.engine.pollAddresses();
     await all.b.advance(100);
     isHere = true;
     all.b.moveHere(all.phone);
@@ -428,18 +430,18 @@ spec('a takeover: calls that are up', (it) => {
     assert.is(all.phone.take(), '486 INVITE');
   });
 
-  it('that have ended while the address was away are not there, though nobody has said that it went', async () => {
+  it('drops calls that ended while the address was elsewhere, even without a release command', async () => {
     let isHere = true;
     const all = await pairedAnswered({}, { isHeld: () => isHere });
     isHere = false;
-    all.a.engine.lookForAddresses();
+    all.a.engine.pollAddresses();
     await all.a.advance(100);
     isHere = true;
     const { dialogs } = await all.a.engine.takeOver('a', 2);
     assert.equal([dialogs, all.a.engine.counts().dialogs.uas], [0, 0]);
   });
 
-  it('are adopted by an application that asks for them, with what it had stored', async () => {
+  it('lets an application list and adopt dialogs with their stored payload', async () => {
     const all = await pairedAnswered();
     all.app.command(`payload|${all.dialogId}`, '', {}, '{"seat":7}');
     await takeOver(all);
@@ -448,17 +450,17 @@ spec('a takeover: calls that are up', (it) => {
     next.command(`adopt|${all.dialogId}`);
     const [list, adopted] = next.told;
     assert.equal(JSON.parse(list?.fields[4] ?? ''), [all.dialogId]);
-    const told = JSON.parse(adopted?.fields[4] ?? '{}') as Record<string, unknown>;
-    assert.is(told['payload'], '{"seat":7}');
-    assert.is(told['role'], 'uas');
-    assert.is(told['callId'], all.call.callId);
+    const adoptedDialog = JSON.parse(adopted?.fields[4] ?? '{}') as Record<string, unknown>;
+    assert.is(adoptedDialog['payload'], '{"seat":7}');
+    assert.is(adoptedDialog['role'], 'uas');
+    assert.is(adoptedDialog['callId'], all.call.callId);
     all.call.request('INFO');
     assert.ok(next.take().endsWith('INFO'));
   });
 });
 
-spec('an engine that is told to end', (it) => {
-  it('leaves calls, callers and ringing phones to the next one, and tells nobody', async () => {
+spec('engine shutdown', (it) => {
+  it('leaves established and pending calls to the next engine without signalling the peers', async () => {
     const all = await pairedAnswered();
     all.phone.call().invite();
     all.app.request('INVITE sip:alice@10.77.1.50', {}, SDP);
@@ -474,7 +476,7 @@ spec('an engine that is told to end', (it) => {
   });
 });
 
-spec('an engine whose process died while live state is away', (it) => {
+spec('engine restart while live state is unavailable', (it) => {
   const restarted = async () => {
     const all = await pairedAnswered();
     const next = new EngineBench({ clock: all.clock, continuity: all.stores[0], seed: 'node a again' });
@@ -486,7 +488,7 @@ spec('an engine whose process died while live state is away', (it) => {
     return { ...all, next, resumed, app };
   };
 
-  it('goes on with its calls when it is back; who speaks in one meanwhile waits', async () => {
+  it('holds in-dialog requests and resumes the calls when live state returns', async () => {
     const { next, resumed, app, stores, call, phone } = await restarted();
     call.request('BYE');
     await next.advance(5000);
@@ -497,7 +499,7 @@ spec('an engine whose process died while live state is away', (it) => {
     assert.is(app.take(), 'BYE');
   });
 
-  it('goes on with the calls of the partner when it is told to, and not with its own of before', async () => {
+  it('abandons the resume of its own calls when it is told to take over from the partner', async () => {
     const { next, resumed, stores } = await restarted();
     await next.engine.takeOver('a', 2);
     stores[0].setState('paired');
@@ -506,13 +508,13 @@ spec('an engine whose process died while live state is away', (it) => {
   });
 });
 
-spec('a dialog that goes to the other service address', (it) => {
+spec('moving a dialog to the other service address', (it) => {
   const read = ({ app, dialogId }: { app: VirtualApplication; dialogId: string }): string => {
     app.command(`read|${dialogId}`);
     return app.told.at(-1)?.fields[4] ?? '';
   };
 
-  it('shows it with the next re-INVITE, and goes with it from then on', async () => {
+  it('announces the new address in the next re-INVITE and fails over with that address', async () => {
     const all = await pairedAnswered();
     all.app.command(`take|b`, '', {}, read(all));
     all.app.requestInDialog(all.dialogId, 'INVITE', {}, SDP);
@@ -526,7 +528,7 @@ spec('a dialog that goes to the other service address', (it) => {
     assert.is((await all.b.engine.takeOver('b', 1)).dialogs, 1);
   });
 
-  it('goes on at the partner, and is forgotten here without a word', async () => {
+  it('continues on the partner and is dropped locally without signalling', async () => {
     const all = await pairedAnswered();
     const record = read(all);
     const next = all.b.application(TAGS);
@@ -539,7 +541,7 @@ spec('a dialog that goes to the other service address', (it) => {
     assert.ok(all.phone.last('BYE').cseq.number > 100);
   });
 
-  it('is refused where there is no such address, and so is what is no record', async () => {
+  it('rejects an unknown service address, an invalid record and an unknown dialog', async () => {
     const all = await pairedAnswered();
     const record = read(all);
     for (const [fields, text, problem] of [
@@ -557,8 +559,8 @@ spec('a dialog that goes to the other service address', (it) => {
   });
 });
 
-spec('a takeover: INVITEs', (it) => {
-  it('that rang are offered again under the same name, and answered with the same To tag', async () => {
+spec('takeover: incoming INVITEs', (it) => {
+  it('offers a ringing INVITE again with the same transaction ID and answers with the same To tag', async () => {
     const all = await paired();
     all.app.answer('INVITE', 180);
     const { tag } = all.phone.last('180 INVITE').to;
@@ -575,7 +577,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.is(all.b.engine.counts().dialogs.uas, 1);
   });
 
-  it('of callers who require reliable responses ring on, and what was sent is acknowledged (RFC 3262 3)', async () => {
+  it('keeps ringing with 100rel and accepts the PRACK for a response sent before the takeover (RFC 3262 3)', async () => {
     const all = await paired({ headers: { Require: '100rel' } });
     all.app.answer('INVITE', 180);
     const rings = all.phone.last('180 INVITE');
@@ -585,14 +587,14 @@ spec('a takeover: INVITEs', (it) => {
     all.call.learn(rings);
     all.call.request('PRACK', { headers: { RAck: `${String(rings.rseq)} 1 INVITE` } });
     next.answer('INVITE', 180);
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(all.phone.take(), '200 PRACK, 180 INVITE');
     next.answer('INVITE', 200, {}, SDP);
     await all.b.settle();
     assert.is(all.phone.take(), '200 INVITE');
   });
 
-  it('are not told twice when the caller repeats them', async () => {
+  it('does not deliver a retransmitted INVITE twice', async () => {
     const all = await paired();
     const next = all.b.application(TAGS);
     await takeOver(all);
@@ -600,7 +602,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.is(next.take(), 'INVITE');
   });
 
-  it('can be given up by their caller', async () => {
+  it('lets the caller cancel a pending INVITE', async () => {
     const all = await paired();
     const next = all.b.application(TAGS);
     await takeOver(all);
@@ -610,7 +612,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.is(next.take(), 'INVITE, CANCEL');
   });
 
-  it('wait for an application for some seconds', async () => {
+  it('waits several seconds for an application to connect', async () => {
     const all = await paired();
     await takeOver(all);
     await all.b.advance(4000);
@@ -620,14 +622,14 @@ spec('a takeover: INVITEs', (it) => {
     assert.ok(!all.phone.take().includes('503'));
   });
 
-  it('are refused with 503 when none comes', async () => {
+  it('rejects with 503 if no application connects', async () => {
     const all = await paired();
     await takeOver(all);
     await all.b.advance(5000);
     assert.ok(all.phone.take().endsWith('503 INVITE'));
   });
 
-  it('that were answered get their 200 again, until the ACK', async () => {
+  it('retransmits the 200 of an answered INVITE until the ACK arrives', async () => {
     const all = await paired();
     all.app.answer('INVITE', 200, {}, SDP);
     await all.a.settle();
@@ -642,24 +644,24 @@ spec('a takeover: INVITEs', (it) => {
     await all.b.advance(500);
     assert.is(all.phone.take(), '200 INVITE');
     all.call.ack(all.phone.last('200 INVITE'));
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(all.phone.take(), '');
     assert.is(next.take(), 'ACK');
     assert.is(next.last('ACK').transactionId, all.app.last('INVITE').transactionId);
   });
 
-  it('that were answered and are never acknowledged end with BYE', async () => {
+  it('sends BYE if the 200 is never acknowledged', async () => {
     const all = await paired();
     all.app.answer('INVITE', 200, {}, SDP);
     await all.a.settle();
     const next = all.b.application(TAGS);
     await takeOver(all);
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     assert.ok(all.phone.take().endsWith('BYE'));
     assert.is(next.take(), 'unsolicited BYE');
   });
 
-  it('that were answered do not ring again when the caller repeats them', async () => {
+  it('does not offer an answered INVITE again when it is retransmitted', async () => {
     const all = await paired();
     all.app.answer('INVITE', 200, {}, SDP);
     await all.a.settle();
@@ -669,7 +671,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.is(next.take(), '');
   });
 
-  it('that were refused do not ring again, either', async () => {
+  it('does not offer a rejected INVITE again when it is retransmitted', async () => {
     const all = await paired();
     all.app.answer('INVITE', 486);
     all.phone.take();
@@ -681,7 +683,7 @@ spec('a takeover: INVITEs', (it) => {
     all.call.ackRefusal(all.phone.last('486 INVITE'));
   });
 
-  it('that were given up or refused by the engine do not ring again', async () => {
+  it('does not offer an INVITE again after the engine has answered it with 487', async () => {
     const all = await paired();
     all.call.cancel();
     all.phone.take();
@@ -693,7 +695,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.is(all.phone.take(), '487 INVITE');
   });
 
-  it('of a change of a call go on in that call, without the peer asking again', async () => {
+  it('resumes a pending re-INVITE in its dialog without waiting for a retransmission', async () => {
     const all = await pairedAnswered();
     all.stores[0].setDelayMs(40);
     all.call.request('INVITE', { body: SDP });
@@ -712,7 +714,7 @@ spec('a takeover: INVITEs', (it) => {
     assert.ok(all.phone.take().endsWith('200 INVITE'));
   });
 
-  it('that came back empty-handed are sent in turns of ten, ten milliseconds apart', async () => {
+  it('paces the resent 200 responses at ten per 10 ms', async () => {
     const all = pairedStage();
     const calls = Array.from({ length: 25 }, () => all.phone.call());
     for (const call of calls) {
@@ -735,8 +737,8 @@ spec('a takeover: INVITEs', (it) => {
   });
 });
 
-/** The application of node a has called Alice, who rings. */
-async function ringingOutside() {
+/** Sets up an outgoing call from node a's application, ringing at Alice's phone. */
+async function ringingOutgoing() {
   const all = pairedStage();
   all.app.request('INVITE sip:alice@10.77.1.50', {}, SDP);
   const invite = all.phone.last('INVITE');
@@ -748,9 +750,9 @@ async function ringingOutside() {
   return { ...all, invite, call, dialogId };
 }
 
-spec('a takeover: INVITEs of ours', (it) => {
-  it('bring their answer to whoever has adopted the early dialog', async () => {
-    const all = await ringingOutside();
+spec('takeover: outgoing INVITEs', (it) => {
+  it('delivers the answer to the application that adopted the early dialog', async () => {
+    const all = await ringingOutgoing();
     const next = all.b.application(TAGS);
     const report = await takeOver(all);
     assert.equal([report.pendingClient, report.dialogs], [1, 1]);
@@ -765,8 +767,8 @@ spec('a takeover: INVITEs of ours', (it) => {
     assert.is(all.phone.take(), 'BYE');
   });
 
-  it('are given up when nobody adopts them', async () => {
-    const all = await ringingOutside();
+  it('cancels an INVITE that no application adopts', async () => {
+    const all = await ringingOutgoing();
     await takeOver(all);
     await all.b.advance(5000);
     assert.is(all.phone.take(), 'CANCEL');
@@ -776,26 +778,26 @@ spec('a takeover: INVITEs of ours', (it) => {
     assert.is(all.b.engine.counts().dialogs.uac, 0);
   });
 
-  it('that are answered while nobody is there are acknowledged and ended', async () => {
-    const all = await ringingOutside();
+  it('sends ACK and BYE if the phone answers while no application is connected', async () => {
+    const all = await ringingOutgoing();
     await takeOver(all);
     all.call.respond(all.invite, 200, { body: SDP });
     assert.is(all.phone.take(), 'ACK, BYE');
   });
 
-  it('that have their answer are not written down any more: nobody is called or cancelled again', async () => {
-    const all = await ringingOutside();
+  it('does not resend or cancel an INVITE that was already answered', async () => {
+    const all = await ringingOutgoing();
     all.call.respond(all.invite, 200, { body: SDP });
     all.app.requestInDialog(all.dialogId, 'ACK');
     const report = await takeOver(all);
     assert.equal([report.pendingClient, report.dialogs], [0, 1]);
     all.phone.take();
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(all.phone.take(), '');
   });
 
-  it('whose ACK died with the node get it when the phone answers again', async () => {
-    const all = await ringingOutside();
+  it('acknowledges a retransmitted 200 whose ACK was lost with the node', async () => {
+    const all = await ringingOutgoing();
     all.call.respond(all.invite, 200, { body: SDP });
     all.phone.take();
     await takeOver(all);
@@ -804,15 +806,15 @@ spec('a takeover: INVITEs of ours', (it) => {
     assert.is(all.b.engine.counts().dialogs.uac, 1);
   });
 
-  it('of an address that has left are forgotten where they came from', async () => {
-    const all = await ringingOutside();
-    all.a.engine.letGo('a', 1);
+  it('removes the records on the previous owner after the address is released', async () => {
+    const all = await ringingOutgoing();
+    all.a.engine.release('a', 1);
     await all.a.advance(65_000);
     assert.equal(all.stores[0].readAll('a'), []);
     assert.is(all.phone.take(), '');
   });
 
-  it('within a call are asked again by whoever has it: their late answers do not end it', async () => {
+  it('acknowledges a late 200 to a re-INVITE, keeps the call and lets the new owner retry', async () => {
     const all = await pairedAnswered();
     all.app.requestInDialog(all.dialogId, 'INVITE', {}, SDP);
     const late = all.phone.last('INVITE');
@@ -828,8 +830,8 @@ spec('a takeover: INVITEs of ours', (it) => {
     assert.is(all.phone.take(), 'INVITE');
   });
 
-  it('within a call, from a partner of an earlier release, are refused even when the call is not there', async () => {
-    const all = await ringingOutside();
+  it('rejects a re-INVITE record from an older partner release even if its dialog is unknown', async () => {
+    const all = await ringingOutgoing();
     const [invite] = all.stores[0].readAll('a').filter(({ key }) => key.startsWith('t/'));
     const within = (invite?.record ?? '').replace(
       'To: <sip:alice@10.77.1.50>',
@@ -842,14 +844,17 @@ spec('a takeover: INVITEs of ours', (it) => {
   });
 });
 
-/** Tina's phone is on TCP, and its only connection dies with node a. */
+/** Sets up a phone on TCP whose only connection is to node a and is lost with that node. */
 function stageOnTcp(options: BenchOptions = {}): Paired {
   const all = pair(options);
   const phone = all.a.phone('tina', 80, { protocol: 'tcp', connectionId: 7, remotePort: 41_234 });
   return { ...all, bench: all.a, app: all.a.application(TAGS), phone };
 }
 
-/** @returns the next application; nobody listens where the phone was */
+/**
+ * Performs the takeover. The phone's old source port accepts no connections.
+ * @returns The application on node b.
+ */
 async function takeOverFromTcp(all: Paired): Promise<VirtualApplication> {
   const next = all.b.application({ ...TAGS, routes: ['invite', 'register'] });
   await takeOver(all);
@@ -858,21 +863,21 @@ async function takeOverFromTcp(all: Paired): Promise<VirtualApplication> {
   return next;
 }
 
-function connectAnew({ b, phone }: Paired): void {
+function reconnect({ b, phone }: Paired): void {
   phone.flow = { ...phone.flow, connectionId: 8, remotePort: 42_000 };
   b.connections.add(8);
   b.moveHere(phone);
 }
 
-function registerAnew(all: Paired, next: VirtualApplication): void {
-  connectAnew(all);
+function reregister(all: Paired, next: VirtualApplication): void {
+  reconnect(all);
   all.phone.call().request('REGISTER', { headers: { Expires: '300' } });
   next.answer('REGISTER', 200);
   all.phone.take();
 }
 
-spec('a takeover: a phone whose connection has died with the node', (it) => {
-  /** It rings, and whoever has adopted its dialog does not want it any more. */
+spec('takeover: phone whose TCP connection was lost with the node', (it) => {
+  /** Sets up a ringing phone whose early dialog the new application has adopted and hung up. */
   const givenUp = async (options: BenchOptions = {}) => {
     const all = stageOnTcp(options);
     all.app.request('INVITE sip:tina@10.77.1.80:41234;transport=tcp', {}, SDP);
@@ -887,19 +892,19 @@ spec('a takeover: a phone whose connection has died with the node', (it) => {
     return { ...all, next, invite, call };
   };
 
-  it('rings until it is back, and no longer', async () => {
+  it('ends the ringing as soon as the phone registers again', async () => {
     const all = await givenUp();
     await all.b.advance(3000);
     assert.is(all.phone.take(), '');
-    registerAnew(all, all.next);
+    reregister(all, all.next);
     await all.b.advance(500);
     assert.is(all.phone.take(), 'BYE');
   });
 
-  it('is left alone while its call may go on at the partner, who has the address', async () => {
+  it('sends no BYE while the partner holds the address and may continue the call', async () => {
     let isHere = true;
     const all = await givenUp({ isHeld: () => isHere });
-    registerAnew(all, all.next);
+    reregister(all, all.next);
     isHere = false;
     await all.b.advance(3000);
     assert.is(all.phone.take(), '');
@@ -908,14 +913,14 @@ spec('a takeover: a phone whose connection has died with the node', (it) => {
     assert.is(all.phone.take(), 'BYE');
   });
 
-  it('that is picked up for nobody is hung up at once', async () => {
+  it('hangs up immediately if the phone answers the abandoned call', async () => {
     const all = await givenUp();
-    connectAnew(all);
+    reconnect(all);
     all.call.respond(all.invite, 200, { body: SDP });
     assert.is(all.phone.take(), 'ACK, BYE');
   });
 
-  it('and has called somebody who is busy hears so when it is back', async () => {
+  it('delivers a 486 to the calling phone after it reconnects', async () => {
     const all = stageOnTcp();
     const call = all.phone.call();
     call.invite();
@@ -923,26 +928,26 @@ spec('a takeover: a phone whose connection has died with the node', (it) => {
     next.answer('INVITE', 486);
     await all.b.advance(3000);
     assert.is(all.phone.take(), '');
-    registerAnew(all, next);
+    reregister(all, next);
     await all.b.advance(4000);
     assert.is(all.phone.take(), '486 INVITE');
     call.ackRefusal(all.phone.last('486 INVITE'));
-    await all.b.advance(GIVE_UP_MS);
+    await all.b.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(all.phone.take(), '');
   });
 
-  it('and listens where its Via says is told there that somebody is busy (RFC 3261 18.2.2)', async () => {
+  it('delivers a 486 to the Via address if the phone listens there (RFC 3261 18.2.2)', async () => {
     const all = stageOnTcp();
     all.phone.call().invite({ via: 'SIP/2.0/TCP 10.77.1.80;branch=z9hG4bK-carrier' });
     const next = await takeOverFromTcp(all);
-    all.b.place(all.phone, 'tcp', '10.77.1.80', 5060);
+    all.b.attachPhone(all.phone, 'tcp', '10.77.1.80', 5060);
     next.answer('INVITE', 486);
     assert.is(all.phone.take(), '486 INVITE');
   });
 });
 
-spec('a takeover: the rest', (it) => {
-  it('a session that we refresh is refreshed soon, at most 30 s later', async () => {
+spec('takeover: session timers, registrations and errors', (it) => {
+  it('refreshes a session within 30 s if the engine is the refresher', async () => {
     const timer = { Supported: 'timer', 'Session-Expires': '1800;refresher=uas' };
     const all = await pairedAnswered({ headers: timer });
     await takeOver(all);
@@ -954,7 +959,7 @@ spec('a takeover: the rest', (it) => {
     assert.is(all.phone.take(), 'ACK');
   });
 
-  it('a peer that refreshes has the whole interval again, whatever the clock of its node said', async () => {
+  it("gives a refreshing peer the full interval again, regardless of the failed node's clock", async () => {
     const timer = { Supported: 'timer', 'Session-Expires': '200;refresher=uac' };
     const all = await pairedAnswered({ headers: timer });
     all.clock.jumpWall(300_000);
@@ -965,7 +970,7 @@ spec('a takeover: the rest', (it) => {
     assert.is(all.phone.take(), 'BYE');
   });
 
-  it('a session whose time was over while nobody was there is refreshed at once', async () => {
+  it('sends an overdue refresh immediately', async () => {
     const timer = { Supported: 'timer', 'Session-Expires': '200;refresher=uas' };
     const all = await pairedAnswered({ headers: timer });
     all.clock.jumpWall(150_000);
@@ -974,7 +979,7 @@ spec('a takeover: the rest', (it) => {
     assert.is(all.phone.take(), 'INVITE');
   });
 
-  it('a registered phone is reached the way it came', async () => {
+  it('reaches a registered phone over the flow on which it registered', async () => {
     const all = pairedStage();
     const registrar = all.a.application({ routes: ['register'] });
     const nated = all.a.phone('nora', 99, { remotePort: 33_000 });
@@ -987,7 +992,7 @@ spec('a takeover: the rest', (it) => {
     assert.ok(nated.take().endsWith('INVITE'));
   });
 
-  it('the Contact of a registered phone is still refused to others', async () => {
+  it("still rejects another user's claim to a registered Contact", async () => {
     const all = pairedStage({ identify: ({ from }) => from.uri });
     const registrar = all.a.application({ routes: ['register'] });
     const contact = '<sip:nora@192.168.1.2>';
@@ -999,7 +1004,7 @@ spec('a takeover: the rest', (it) => {
     assert.is(mallory.take(), '403 REGISTER');
   });
 
-  it('a record that cannot be read costs that record alone', async () => {
+  it('skips an unreadable record and imports the rest', async () => {
     const all = await pairedAnswered();
     const bad = [
       'no json',
@@ -1017,7 +1022,7 @@ spec('a takeover: the rest', (it) => {
     assert.is(report.refused, bad.length * 3);
   });
 
-  it('with a generation that is behind is refused, and nothing is imported', async () => {
+  it('fails for an outdated generation or without a partner store', async () => {
     const all = await pairedAnswered();
     const { a, b } = all;
     await takeOver({ ...all, phone: a.phone('other', 70) }, 5);
@@ -1025,7 +1030,7 @@ spec('a takeover: the rest', (it) => {
     await assertRejects(stage().bench.engine.takeOver('a', 1), /store of its partner/);
   });
 
-  it('of a store that cannot be read fails, and requests that waited are answered when nobody tries again', async () => {
+  it('fails if the store is unreadable, and answers held requests if there is no retry', async () => {
     const all = await pairedAnswered();
     all.stores[1].setPartnerUnreadable(true);
     const report = all.b.engine.takeOver('a', 1);
@@ -1038,7 +1043,7 @@ spec('a takeover: the rest', (it) => {
   });
 });
 
-/** A call whose application is gone. */
+/** Sets up an established call whose application has disconnected. */
 function orphaned(tags: readonly string[] = ['desk']) {
   const on = stage({}, { tags });
   const call = on.phone.call();
@@ -1051,10 +1056,10 @@ function orphaned(tags: readonly string[] = ['desk']) {
   return { ...on, call, dialogId };
 }
 
-spec('an application that goes away', (it) => {
-  it('leaves its calls to the next with the same tags', () => {
+spec('loss of an application', (it) => {
+  it('passes its calls to the next application with the same tags', () => {
     const { bench, phone, call, dialogId } = orphaned();
-    const stranger = bench.application({ tags: ['other'] });
+    const unrelated = bench.application({ tags: ['other'] });
     const next = bench.application(TAGS);
     call.request('INFO');
     assert.is(next.take(), 'INFO');
@@ -1062,10 +1067,10 @@ spec('an application that goes away', (it) => {
     next.answer('INFO', 200);
     next.requestInDialog(dialogId, 'BYE');
     assert.is(phone.take(), '200 INFO, BYE');
-    assert.is(stranger.take(), '');
+    assert.is(unrelated.take(), '');
   });
 
-  it('leaves requests in its calls waiting for the next, for some seconds', async () => {
+  it('holds in-dialog requests for a successor for several seconds', async () => {
     const { bench, phone, call } = orphaned();
     call.request('INFO');
     assert.is(phone.take(), '');
@@ -1078,22 +1083,22 @@ spec('an application that goes away', (it) => {
     assert.is(phone.take(), '');
   });
 
-  it('costs a request 503 when nobody comes', async () => {
+  it('rejects an in-dialog request with 503 if no successor connects', async () => {
     const { bench, phone, call } = orphaned();
     call.request('INFO');
     await bench.advance(5000);
-    // The 100 keeps the peer from asking all the time (RFC 4320 4.1).
+    // The 100 slows down the peer's retransmissions (RFC 4320 4.1).
     assert.is(phone.take(), '100 INFO, 503 INFO');
   });
 
-  it('does not keep anybody from hanging up: BYE gets its 200', () => {
+  it('answers a BYE with 200 without an application', () => {
     const { bench, phone, call } = orphaned();
     call.request('BYE');
     assert.is(phone.take(), '200 BYE');
     assert.is(bench.engine.counts().dialogs.uas, 0);
   });
 
-  it('with a BYE in its hands leaves it to the engine to answer', () => {
+  it('answers a BYE that the application left unanswered', () => {
     const on = stage();
     const call = on.phone.call();
     call.invite();
@@ -1132,7 +1137,7 @@ spec('an application that goes away', (it) => {
     });
   }
 
-  it('hands a ringing call over for good: what follows goes to who answered, whatever its tags', () => {
+  it('keeps a reassigned call with the application that answered it, regardless of tags', () => {
     const on = stage({}, TAGS);
     const call = on.phone.call();
     call.invite();
@@ -1147,14 +1152,14 @@ spec('an application that goes away', (it) => {
     assert.is(next.take(), 'sent 200 INVITE, ACK, INFO');
     assert.is(again.take(), '');
     next.answer('INFO', 200);
-    // A later successor is looked for by the tags of the one that answered.
+    // A later successor is selected by the tags of the application that answered.
     on.bench.loseApplication(next);
-    const twin = on.bench.application({ tags: ['other'] });
+    const sameTags = on.bench.application({ tags: ['other'] });
     call.request('BYE');
-    assert.is(twin.take(), 'BYE');
+    assert.is(sameTags.take(), 'BYE');
   });
 
-  it('costs a caller 503 when no successor comes in time', async () => {
+  it('rejects a pending INVITE with 503 if no successor connects in time', async () => {
     const on = pending(false);
     on.bench.loseApplication(on.app);
     await on.bench.advance(4900);
@@ -1163,7 +1168,7 @@ spec('an application that goes away', (it) => {
     assert.is(on.phone.take(), '503 INVITE');
   });
 
-  it('lets callers who come meanwhile wait for its return', async () => {
+  it('holds new calls until an application reconnects', async () => {
     const on = stage();
     on.bench.loseApplication(on.app);
     on.phone.call().invite();
@@ -1173,14 +1178,14 @@ spec('an application that goes away', (it) => {
     assert.is(next.take(), 'INVITE');
   });
 
-  it('keeps no phone from registering or subscribing: whoever asks meanwhile waits as well', async () => {
+  it('holds REGISTER and SUBSCRIBE until an application connects', async () => {
     for (const verb of ['register', 'subscribe']) {
       const method = verb.toUpperCase();
       const bench = new EngineBench();
       const phone = bench.phone('alice', 50);
       phone.call().request(method);
       const app = bench.application({ routes: [verb] });
-      assert.is(app.take(), method, 'nobody was there yet');
+      assert.is(app.take(), method, 'the request was held for the first application');
       bench.loseApplication(app);
       phone.call().request(method);
       await bench.advance(1000);
@@ -1190,7 +1195,7 @@ spec('an application that goes away', (it) => {
     }
   });
 
-  it('tells a phone to ask again soon when no successor comes in time', async () => {
+  it('rejects a REGISTER with 503 and Retry-After if no successor connects in time', async () => {
     const bench = new EngineBench();
     const phone = bench.phone('alice', 50);
     phone.call().request('REGISTER');
@@ -1199,7 +1204,7 @@ spec('an application that goes away', (it) => {
     assert.is(phone.last('503 REGISTER').retryAfter, 5);
   });
 
-  it('whose caller gives up while nobody is there gets his 487', () => {
+  it('answers a CANCEL with 200 and 487 without an application', () => {
     const on = pending(false);
     on.bench.loseApplication(on.app);
     on.call.cancel();
@@ -1207,26 +1212,29 @@ spec('an application that goes away', (it) => {
   });
 });
 
-spec('adopt, dialogs and payload', (it) => {
-  it('list the orphans of a tag, and hand one over', () => {
+spec('adopt, dialogs and payload commands', (it) => {
+  it('lists the orphaned dialogs of a tag and hands one over', () => {
     const { bench, call, dialogId } = orphaned();
     const next = bench.application({ tags: ['other'] });
     next.command('dialogs|other');
     next.command('dialogs|desk');
     assert.is(next.take(), `OK [], OK ${JSON.stringify([dialogId])}`);
     next.command(`adopt|${dialogId}`);
-    const told = JSON.parse(next.told.at(-1)?.fields[4] ?? '{}') as Record<string, Record<string, string>>;
-    assert.is(told['remote']?.['tag'], call.localTag);
-    assert.is(told['local']?.['tag'], call.remoteTag);
-    assert.is(told['remote']?.['sdp'], SDP);
-    assert.is(told['local']?.['sdp'], SDP);
+    const adoptedDialog = JSON.parse(next.told.at(-1)?.fields[4] ?? '{}') as Record<
+      string,
+      Record<string, string>
+    >;
+    assert.is(adoptedDialog['remote']?.['tag'], call.localTag);
+    assert.is(adoptedDialog['local']?.['tag'], call.remoteTag);
+    assert.is(adoptedDialog['remote']?.['sdp'], SDP);
+    assert.is(adoptedDialog['local']?.['sdp'], SDP);
     next.command('dialogs|desk');
     assert.ok(next.take().endsWith('OK []'));
     call.request('INFO');
     assert.is(next.take(), 'INFO');
   });
 
-  it('list nothing of an address that is at the partner now: its calls go on there', () => {
+  it('does not list dialogs of an address that has moved to the partner', () => {
     let isHere = true;
     const on = answered(stage({ isHeld: () => isHere }, TAGS));
     isHere = false;
@@ -1239,7 +1247,7 @@ spec('adopt, dialogs and payload', (it) => {
     assert.is(next.take(), `OK ${JSON.stringify([on.dialogId])}`);
   });
 
-  it('take a call from an application that lives', () => {
+  it('adopts a dialog from an application that is still connected', () => {
     const { bench, call, dialogId } = orphaned();
     const first = bench.application(TAGS);
     call.request('INFO');
@@ -1252,7 +1260,7 @@ spec('adopt, dialogs and payload', (it) => {
     assert.is(second.take(), 'INFO');
   });
 
-  it('tell the description that came in the ACK', () => {
+  it('reports the SDP that arrived in the ACK', () => {
     const on = stage();
     const call = on.phone.call();
     call.invite({ body: '' });
@@ -1260,11 +1268,14 @@ spec('adopt, dialogs and payload', (it) => {
     const answer = SDP.replace('4000', '5000');
     call.ack(on.phone.last('200 INVITE'), { body: answer });
     on.app.command(`adopt|${on.app.last('ACK').dialogId}`);
-    const told = JSON.parse(on.app.told.at(-1)?.fields[4] ?? '{}') as Record<string, Record<string, string>>;
-    assert.equal([told['local']?.['sdp'], told['remote']?.['sdp']], [SDP, answer]);
+    const adoptedDialog = JSON.parse(on.app.told.at(-1)?.fields[4] ?? '{}') as Record<
+      string,
+      Record<string, string>
+    >;
+    assert.equal([adoptedDialog['local']?.['sdp'], adoptedDialog['remote']?.['sdp']], [SDP, answer]);
   });
 
-  it('refuse a dialog that is not there', () => {
+  it('rejects an unknown dialog', () => {
     const { bench } = stage();
     const app = bench.application();
     app.command('adopt|nothing');
@@ -1273,7 +1284,7 @@ spec('adopt, dialogs and payload', (it) => {
     assert.is(app.take(), `${text}, ${text}`);
   });
 
-  it('give back what was stored, the last of it', () => {
+  it('returns the most recently stored payload', () => {
     const { bench, dialogId } = orphaned();
     const next = bench.application(TAGS);
     next.command(`payload|${dialogId}`, '', {}, 'first');

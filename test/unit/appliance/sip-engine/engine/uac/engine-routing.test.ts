@@ -1,7 +1,14 @@
-/** Where messages go, and what they say of where we are (RFC 3261 8, 12, 18; RFC 3581; facts 2.7). */
+/** Tests where messages are sent and which local addresses they carry (RFC 3261 8, 12, 18; RFC 3581; facts 2.7). */
 import { assert, spec } from '../../../../../support/spec.js';
-import { answered, calling, connected, forget, ringing, stage } from '../bench-calls.js';
-import { ADDRESS_A, ADDRESS_B, EngineBench, GIVE_UP_MS, SDP, type Sent } from '../engine-bench.js';
+import { answered, calling, connected, clearReceived, ringing, stage } from '../bench-calls.js';
+import {
+  ADDRESS_A,
+  ADDRESS_B,
+  EngineBench,
+  TRANSACTION_TIMEOUT_MS,
+  SDP,
+  type Sent,
+} from '../engine-bench.js';
 import type { VirtualPhone } from '../virtual-phone.js';
 import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
 
@@ -11,7 +18,7 @@ function lastSent(bench: EngineBench): Sent {
   return sent;
 }
 
-function placeOf({ flow }: Sent): string {
+function destinationOf({ flow }: Sent): string {
   return `${flow.protocol} ${flow.remoteAddress}:${String(flow.remotePort)}`;
 }
 
@@ -27,8 +34,8 @@ function withProxies(bench: EngineBench): void {
   bench.hosts.set('p2.example', [{ protocol: 'udp', address: '10.77.2.2', port: 5060 }]);
 }
 
-spec('the route of a dialog', (it) => {
-  it('as UAS is the Record-Route in its order, which our responses repeat (12.1.1)', () => {
+spec('dialog route set', (it) => {
+  it('uses Record-Route in order as UAS and echoes it in responses (12.1.1)', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, phone, dialogId } = answered(on, { headers: { 'Record-Route': [P1, P2] } });
@@ -37,10 +44,10 @@ spec('the route of a dialog', (it) => {
     const sent = lastSent(bench);
     assert.equal(values(sent.message, 'Route'), [P1, P2]);
     assert.is(sent.message.requestUri, 'sip:alice@10.77.1.50:5060');
-    assert.is(placeOf(sent), 'udp 10.77.2.1:5060');
+    assert.is(destinationOf(sent), 'udp 10.77.2.1:5060');
   });
 
-  it('as UAC is the Record-Route of the 2xx in reverse (12.1.2)', () => {
+  it("uses the 2xx's Record-Route in reverse as UAC (12.1.2)", () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, invite, call } = calling(on);
@@ -49,12 +56,12 @@ spec('the route of a dialog', (it) => {
     app.requestInDialog(dialogId, 'ACK');
     const ack = lastSent(bench);
     assert.equal(values(ack.message, 'Route'), [P2, P1]);
-    assert.is(placeOf(ack), 'udp 10.77.2.2:5060');
+    assert.is(destinationOf(ack), 'udp 10.77.2.2:5060');
     app.requestInDialog(dialogId, 'BYE');
     assert.equal(values(lastSent(bench).message, 'Route'), [P2, P1]);
   });
 
-  it('keeps several addresses of one header line apart', () => {
+  it('splits several addresses in one header line', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, dialogId } = answered(on, { headers: { 'Record-Route': `${P1}, ${P2}` } });
@@ -62,7 +69,7 @@ spec('the route of a dialog', (it) => {
     assert.equal(lastSent(bench).message.headerList('Route'), [P1, P2]);
   });
 
-  it('through a strict router puts that into the Request-URI and the target last (12.2.1.1)', () => {
+  it('puts a strict router in the Request-URI and the target last (12.2.1.1)', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, dialogId } = answered(on, { headers: { 'Record-Route': ['<sip:p1.example>', P2] } });
@@ -70,10 +77,10 @@ spec('the route of a dialog', (it) => {
     const sent = lastSent(bench);
     assert.is(sent.message.requestUri, 'sip:p1.example');
     assert.equal(values(sent.message, 'Route'), [P2, '<sip:alice@10.77.1.50:5060>']);
-    assert.is(placeOf(sent), 'udp 10.77.2.1:5060');
+    assert.is(destinationOf(sent), 'udp 10.77.2.1:5060');
   });
 
-  it('is that of the 2xx, not that of the 180 (13.2.2.4)', () => {
+  it('takes the route set from the 2xx, not the 180 (13.2.2.4)', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, invite, call } = calling(on);
@@ -83,7 +90,7 @@ spec('the route of a dialog', (it) => {
     assert.equal(values(lastSent(bench).message, 'Route'), [P2]);
   });
 
-  it('of an early dialog is that of the response that made it (12.1.2)', () => {
+  it("takes an early dialog's route set from the response that created it (12.1.2)", () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, invite, call } = calling(on);
@@ -94,7 +101,7 @@ spec('the route of a dialog', (it) => {
     assert.equal(values(lastSent(bench).message, 'Route'), [P1]);
   });
 
-  it('does not change with a re-INVITE, the target does (12.2.2)', () => {
+  it('updates the target but not the route set on a re-INVITE (12.2.2)', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, phone, call, dialogId } = answered(on, { headers: { 'Record-Route': P1 } });
@@ -108,20 +115,20 @@ spec('the route of a dialog', (it) => {
     assert.is(sent.message.requestUri, 'sip:alice@10.77.1.99:5062');
   });
 
-  it('asks for a name once, and sends when the answer is there', async () => {
+  it('resolves a host name once and sends when the lookup completes', async () => {
     const { bench, app, call, dialogId } = answered();
     bench.hosts.set('desk.example', Promise.resolve([{ protocol: 'udp', address: '10.77.3.3', port: 5070 }]));
     call.request('UPDATE', { contact: '<sip:alice@desk.example;transport=udp>' });
     app.answer('UPDATE', 200);
     app.requestInDialog(dialogId, 'INFO');
     await bench.settle();
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.3.3:5070');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.3.3:5070');
     bench.hosts.clear();
     app.requestInDialog(dialogId, 'INFO');
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.3.3:5070');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.3.3:5070');
   });
 
-  it('that leads nowhere is told, and the dialog stays', () => {
+  it('reports an unresolvable route and keeps the dialog', () => {
     const on = stage();
     const { bench, app, dialogId } = answered(on, {
       headers: { 'Record-Route': '<sip:nowhere.example;lr>' },
@@ -131,7 +138,7 @@ spec('the route of a dialog', (it) => {
     assert.is(bench.engine.counts().dialogs.uas, 1);
   });
 
-  it('that leads nowhere does not keep the engine from telling the end of a call', async () => {
+  it('reports the end of a call to the application even if the route is unresolvable', async () => {
     const on = stage();
     const timer = { Supported: 'timer', 'Session-Expires': '200;refresher=uac' };
     const headers = { 'Record-Route': '<sip:nowhere.example;lr>', ...timer };
@@ -142,59 +149,59 @@ spec('the route of a dialog', (it) => {
   });
 });
 
-spec('a phone behind NAT', (it) => {
+spec('phone behind NAT', (it) => {
   const NATED = '<sip:alice@192.168.1.7:5062>';
 
-  it('is reached where its INVITE came from (facts 2.7)', () => {
+  it('sends requests to the source address of its INVITE (facts 2.7)', () => {
     const { bench, app, dialogId } = answered(stage(), { contact: NATED });
     app.requestInDialog(dialogId, 'INFO');
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.1.50:5060');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.1.50:5060');
     assert.is(lastSent(bench).message.requestUri, 'sip:alice@192.168.1.7:5062');
   });
 
-  it('with a Record-Route is reached through that', () => {
+  it('follows a Record-Route if there is one', () => {
     const on = stage();
     withProxies(on.bench);
     const { bench, app, dialogId } = answered(on, { contact: NATED, headers: { 'Record-Route': P1 } });
     app.requestInDialog(dialogId, 'INFO');
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.2.1:5060');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.2.1:5060');
   });
 
-  it('is believed its Contact where the detection is off', () => {
+  it('uses the Contact when NAT detection is disabled', () => {
     const { bench, app, dialogId } = answered(stage({ settings: { natDetection: false } }), {
       contact: NATED,
     });
     app.requestInDialog(dialogId, 'INFO');
-    assert.is(placeOf(lastSent(bench)), 'udp 192.168.1.7:5062');
+    assert.is(destinationOf(lastSent(bench)), 'udp 192.168.1.7:5062');
   });
 
-  it('that answers a call of ours is reached where its 200 came from', () => {
+  it('sends requests to the source address of its 200 in an outgoing call', () => {
     const { bench, app, invite, call } = calling();
     call.respond(invite, 200, { contact: NATED, body: SDP });
     const { dialogId } = app.last('200 INVITE');
     app.requestInDialog(dialogId, 'ACK');
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.1.50:5060');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.1.50:5060');
   });
 });
 
-spec('where a response goes', (it) => {
+spec('response routing', (it) => {
   const options = (via: string): string => {
     const bench = new EngineBench();
     const phone = bench.phone('alice', 50, { remotePort: 40_000 });
     phone.call().request('OPTIONS', { via });
-    return placeOf(lastSent(bench));
+    return destinationOf(lastSent(bench));
   };
 
-  it('with rport to the port it came from (RFC 3581 4)', () => {
+  it('sends to the source port with rport (RFC 3581 4)', () => {
     assert.is(options('SIP/2.0/UDP 10.77.1.50:5060;branch=z9hG4bKx;rport'), 'udp 10.77.1.50:40000');
   });
 
-  it('without rport to the port of the Via (18.2.2)', () => {
+  it('sends to the Via port without rport (18.2.2)', () => {
     assert.is(options('SIP/2.0/UDP 10.77.1.50:5066;branch=z9hG4bKx'), 'udp 10.77.1.50:5066');
     assert.is(options('SIP/2.0/UDP 10.77.1.50;branch=z9hG4bKx'), 'udp 10.77.1.50:5060');
   });
 
-  it('to the address it came from, not to the one that the Via claims (18.2.1)', () => {
+  it('sends to the source address, not the one in the Via (18.2.1)', () => {
     assert.is(options('SIP/2.0/UDP 198.51.100.9:5066;branch=z9hG4bKx'), 'udp 10.77.1.50:5066');
     assert.is(
       options('SIP/2.0/UDP host.example:5066;branch=z9hG4bKx;received=198.51.100.9'),
@@ -202,11 +209,11 @@ spec('where a response goes', (it) => {
     );
   });
 
-  it('to maddr when the Via has one (18.2.2)', () => {
+  it('sends to maddr if the Via has one (18.2.2)', () => {
     assert.is(options('SIP/2.0/UDP 10.77.1.50:5066;branch=z9hG4bKx;maddr=10.77.1.70'), 'udp 10.77.1.70:5066');
   });
 
-  it('says received and rport in its Via', () => {
+  it('adds received and rport to the Via', () => {
     const bench = new EngineBench();
     const phone = bench.phone('alice', 50, { remotePort: 40_000 });
     phone.call().request('OPTIONS', { via: 'SIP/2.0/UDP 192.168.1.7:5062;branch=z9hG4bKx;rport' });
@@ -216,14 +223,14 @@ spec('where a response goes', (it) => {
     assert.is(via.rport, 40_000);
   });
 
-  it('over TCP goes on the connection it came by', () => {
+  it("responds on the request's TCP connection", () => {
     const bench = new EngineBench();
     const phone = bench.phone('alice', 50, { protocol: 'tcp', connectionId: 7, remotePort: 41_234 });
     phone.call().request('OPTIONS');
     assert.is(lastSent(bench).flow.connectionId, 7);
   });
 
-  it('to what is malformed is 400, to a response or an ACK nothing', () => {
+  it('answers a malformed request with 400 and ignores a malformed response or ACK', () => {
     const bench = new EngineBench();
     const phone = bench.phone('alice', 50);
     const call = phone.call();
@@ -236,7 +243,7 @@ spec('where a response goes', (it) => {
   });
 });
 
-spec('a request over a connection that closes', (it) => {
+spec('request on a connection that closes', (it) => {
   const on = () => {
     const bench = new EngineBench();
     const app = bench.application();
@@ -256,7 +263,7 @@ spec('a request over a connection that closes', (it) => {
     return { bench, app, phone, call, dialogId, close };
   };
 
-  it('goes by the next one in which the phone speaks in the call', () => {
+  it("uses the connection of the phone's next in-dialog request", () => {
     const { bench, app, phone, call, dialogId, close } = on();
     close();
     bench.connections.add(8);
@@ -266,7 +273,7 @@ spec('a request over a connection that closes', (it) => {
     assert.is(lastSent(bench).flow.connectionId, 8);
   });
 
-  it('goes again to the Contact, as one request for its application', async () => {
+  it('resends to the Contact transparently to the application', async () => {
     const { bench, app, phone, call, dialogId, close } = on();
     app.requestInDialog(dialogId, 'BYE');
     const first = lastSent(bench);
@@ -283,7 +290,7 @@ spec('a request over a connection that closes', (it) => {
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('is waited for from its second sending on', async () => {
+  it('restarts the timeout when it resends', async () => {
     const { bench, app, dialogId, close } = on();
     app.requestInDialog(dialogId, 'BYE');
     await bench.advance(2000);
@@ -294,7 +301,7 @@ spec('a request over a connection that closes', (it) => {
     assert.is(app.take(), '408 BYE');
   });
 
-  it('does not go again when something was heard of it', () => {
+  it('does not resend after a provisional response', () => {
     const { bench, app, call, dialogId, close } = on();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(lastSent(bench).message, 100, { toTag: '' });
@@ -304,7 +311,7 @@ spec('a request over a connection that closes', (it) => {
   });
 });
 
-spec('what is too long for a datagram', (it) => {
+spec('request that exceeds the MTU', (it) => {
   const LONG = `v=0\r\n${'a=x:'.padEnd(1400, 'y')}\r\n`;
   const on = () => {
     const all = stage({ settings: { mtu: 1300 } });
@@ -312,7 +319,7 @@ spec('what is too long for a datagram', (it) => {
     return { ...all, tcp };
   };
 
-  it('goes over TCP, and the Via says so (18.1.1)', () => {
+  it('switches to TCP and updates the Via (18.1.1)', () => {
     const { app, phone, tcp } = on();
     app.request('INVITE sip:alice@10.77.1.50', {}, LONG);
     assert.is(phone.take(), '');
@@ -320,7 +327,7 @@ spec('what is too long for a datagram', (it) => {
     assert.is(tcp.last('INVITE').via.transport, 'TCP');
   });
 
-  it('goes on over UDP when TCP is refused, as one request for its application (18.1.1)', () => {
+  it('falls back to UDP transparently to the application if TCP fails (18.1.1)', () => {
     const { bench, app, phone } = on();
     bench.isDown = ({ protocol }) => protocol === 'tcp';
     app.request('INVITE sip:alice@10.77.1.50', {}, LONG);
@@ -332,7 +339,7 @@ spec('what is too long for a datagram', (it) => {
     assert.is(app.take(), '486 INVITE');
   });
 
-  it('stays on UDP when the URI asks for it, or when it fits', () => {
+  it('stays on UDP if the URI requires it or the request fits', () => {
     const { app, phone, tcp } = on();
     app.request('INVITE sip:alice@10.77.1.50;transport=udp', {}, LONG);
     app.request('INVITE sip:alice@10.77.1.50', {}, SDP);
@@ -340,7 +347,7 @@ spec('what is too long for a datagram', (it) => {
     assert.is(tcp.take(), '');
   });
 
-  it('in a dialog goes over TCP as well', () => {
+  it('switches to TCP in a dialog as well', () => {
     const { bench, app, tcp, phone } = on();
     const { dialogId } = connected({ bench, app, phone });
     app.requestInDialog(dialogId, 'INVITE', {}, LONG);
@@ -348,7 +355,7 @@ spec('what is too long for a datagram', (it) => {
   });
 });
 
-spec('a phone that has registered over TCP', (it) => {
+spec('phone registered over TCP', (it) => {
   const registered = (connectionId = 7) => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['register', 'invite'] });
@@ -356,10 +363,10 @@ spec('a phone that has registered over TCP', (it) => {
     const contact = '<sip:tina@10.77.1.80:5060;transport=tcp>';
     phone.call().request('REGISTER', { contact, headers: { Expires: '300' } });
     app.answer('REGISTER', 200, { Contact: `${contact};expires=300` });
-    forget({ bench, app, phone });
+    clearReceived({ bench, app, phone });
     return { bench, app, phone, contact };
   };
-  /** It has called somebody and talks to him. */
+  /** Sets up an established call placed by the registered phone. */
   const inCall = () => {
     const { bench, app, phone, contact } = registered();
     const call = phone.call();
@@ -370,51 +377,51 @@ spec('a phone that has registered over TCP', (it) => {
   };
   const URI = 'sip:tina@10.77.1.80:5060;transport=tcp';
 
-  it('is called over that connection, whatever port its Contact names (facts 2.7)', () => {
+  it('is called over that connection regardless of its Contact port (facts 2.7)', () => {
     const { bench, app } = registered();
     app.request(`INVITE ${URI}`, {}, SDP);
     assert.is(lastSent(bench).flow.connectionId, 7);
     assert.is(lastSent(bench).flow.remotePort, 41_234);
   });
 
-  it('is called at its Contact when the connection is gone', () => {
+  it('is called at its Contact after the connection closes', () => {
     const { bench, app, phone } = registered();
     bench.connections.delete(7);
     bench.engine.onConnectionClosed(phone.flow);
     assert.is(bench.engine.counts().bindings, 0);
     app.request(`INVITE ${URI}`, {}, SDP);
-    assert.is(placeOf(lastSent(bench)), 'tcp 10.77.1.80:5060');
+    assert.is(destinationOf(lastSent(bench)), 'tcp 10.77.1.80:5060');
   });
 
-  it('is called over it some seconds longer than it has registered for, as many phones renew in the last moment', async () => {
+  it('keeps its binding for a grace period, because many phones refresh at the last moment', async () => {
     const { bench, app } = registered();
     await bench.advance(310_000);
     app.request(`INVITE ${URI}`, {}, SDP);
     assert.is(lastSent(bench).flow.connectionId, 7);
   });
 
-  it('is not called over it after its registration has ended', async () => {
+  it('is not called over that connection after the grace period', async () => {
     const { bench, app } = registered();
     await bench.advance(316_000);
     app.request(`INVITE ${URI}`, {}, SDP);
     assert.is(lastSent(bench).flow.connectionId, undefined);
   });
 
-  it('takes itself off by Expires 0', () => {
+  it('unregisters with Expires 0', () => {
     const { bench, app, phone, contact } = registered();
     phone.call().request('REGISTER', { contact, headers: { Expires: '0' } });
     app.answer('REGISTER', 200);
     assert.is(bench.engine.counts().bindings, 0);
   });
 
-  it('takes everything off by a Contact of * and Expires 0 (10.2.2)', () => {
+  it('removes all bindings with Contact * and Expires 0 (10.2.2)', () => {
     const { bench, app, phone } = registered();
     phone.call().request('REGISTER', { contact: '*', headers: { Expires: '0' } });
     app.answer('REGISTER', 200);
     assert.is(bench.engine.counts().bindings, 0);
   });
 
-  it('is not known when the application refuses it', () => {
+  it('gets no binding if the application rejects the REGISTER', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['register'] });
     const phone = bench.phone('tina', 80, { protocol: 'tcp', connectionId: 7 });
@@ -423,7 +430,7 @@ spec('a phone that has registered over TCP', (it) => {
     assert.is(bench.engine.counts().bindings, 0);
   });
 
-  it('that loses its connection, and has no other, has not answered: its application hears that at once', () => {
+  it('fails a pending request with 503 immediately when its only connection closes', () => {
     const { bench, app, phone, contact, call, dialogId } = inCall();
     app.take();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
@@ -431,7 +438,7 @@ spec('a phone that has registered over TCP', (it) => {
     bench.engine.onConnectionClosed(phone.flow);
     assert.is(app.take(), 'sent INVITE, 503 INVITE');
     assert.is(bench.engine.counts().clientRequests, 0);
-    // It had arrived all the same: the phone answers by its next connection, and would hang up without an ACK.
+    // The re-INVITE did arrive: the phone answers on its next connection and would hang up without an ACK.
     bench.connections.add(8);
     const again = bench.phone('tina', 80, { protocol: 'tcp', connectionId: 8, remotePort: 42_000 });
     again.call().request('REGISTER', { contact, headers: { Expires: '300' } });
@@ -441,7 +448,7 @@ spec('a phone that has registered over TCP', (it) => {
     assert.is(again.take(), 'ACK');
   });
 
-  it('in a call is reached over its new connection when the old one is gone', () => {
+  it('receives in-dialog requests on its new connection after the old one closes', () => {
     const { bench, app, phone, contact, dialogId } = inCall();
     app.requestInDialog(dialogId, 'INFO');
     assert.is(lastSent(bench).flow.connectionId, 7);
@@ -454,7 +461,7 @@ spec('a phone that has registered over TCP', (it) => {
     assert.is(lastSent(bench).flow.connectionId, 8);
   });
 
-  it('that has none when its call ends gets the BYE over the next one', async () => {
+  it('receives the BYE on its next connection if it has none when the call ends', async () => {
     const { bench, app, phone, contact, dialogId } = inCall();
     bench.connections.delete(7);
     bench.engine.onConnectionClosed(phone.flow);
@@ -465,11 +472,11 @@ spec('a phone that has registered over TCP', (it) => {
     again.call().request('REGISTER', { contact, headers: { Expires: '300' } });
     app.answer('REGISTER', 200, { Contact: `${contact};expires=300` });
     again.take();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(again.take(), 'BYE');
   });
 
-  it('in a call is reached over its new connection also when its Contact names the port of that', () => {
+  it("is reached on its new connection even if its new Contact names that connection's port", () => {
     const { bench, app, phone, dialogId } = inCall();
     bench.connections.delete(7);
     bench.engine.onConnectionClosed(phone.flow);
@@ -481,7 +488,7 @@ spec('a phone that has registered over TCP', (it) => {
   });
 });
 
-spec('a TLS server that is called by name', (it) => {
+spec('TLS server name verification', (it) => {
   const called = (uri: string) => {
     const bench = new EngineBench({ hasTls: true });
     const address = '10.77.9.9';
@@ -498,13 +505,13 @@ spec('a TLS server that is called by name', (it) => {
     return { bench, app, server };
   };
 
-  it('has to prove that name, and an address itself', () => {
+  it('verifies the host name, or the address if the URI has no name', () => {
     const nameFor = (uri: string) => lastSent(called(uri).bench).flow.serverName;
     assert.is(nameFor('sip:120@sip.carrier.example;transport=tls'), 'sip.carrier.example');
     assert.is(nameFor('sip:120@10.77.9.9;transport=tls'), undefined);
   });
 
-  it('has to prove it also when it has asked for the password, and is answered at its address (RFC 5922 4)', () => {
+  it("keeps the host name when a challenged request is resent to the server's address (RFC 5922 4)", () => {
     const uri = 'sip:120@sip.carrier.example;transport=tls';
     const nameAt = (nextHop: string): string | undefined => {
       const { bench, app } = called(uri);
@@ -512,12 +519,12 @@ spec('a TLS server that is called by name', (it) => {
       return lastSent(bench).flow.serverName;
     };
     assert.is(nameAt('sip:10.77.9.9:5061'), 'sip.carrier.example');
-    // Somebody else, who would have to prove his own address.
+    // A different endpoint must present a certificate for its own address.
     assert.is(nameAt('sip:10.77.9.9:5062'), undefined);
     assert.is(nameAt('sip:10.77.9.8:5061'), undefined);
   });
 
-  it('has to prove it also where its own Record-Route has the address', () => {
+  it("keeps the host name when the server's Record-Route contains its address", () => {
     const { bench, app, server } = called('sip:120@sip.carrier.example;transport=tls');
     const invite = server.last('INVITE');
     const headers = { 'Record-Route': '<sip:10.77.9.9:5061;transport=tls;lr>' };
@@ -530,7 +537,7 @@ spec('a TLS server that is called by name', (it) => {
   });
 });
 
-spec('a Contact', (it) => {
+spec('Contact ownership', (it) => {
   const CARRIER = '<sip:120@10.77.9.9:5060>';
   const COLLEAGUE = '<sip:bob@192.168.1.7:5060>';
   const on = () => {
@@ -547,12 +554,12 @@ spec('a Contact', (it) => {
     };
     const calledAt = (contact: string): string => {
       app.request(`INVITE ${contact.slice(1, -1)}`, {}, SDP);
-      return placeOf(lastSent(bench));
+      return destinationOf(lastSent(bench));
     };
     return { bench, app, users, register, calledAt };
   };
 
-  it('at the host of a carrier is refused, and its calls go on going there', () => {
+  it("rejects a Contact at a carrier's host and keeps routing calls to the carrier", () => {
     const { bench, app, register, calledAt } = on();
     const mallory = bench.phone('mallory', 66);
     assert.is(register(mallory, CARRIER), '403 REGISTER');
@@ -561,7 +568,7 @@ spec('a Contact', (it) => {
     assert.is(calledAt(CARRIER), 'udp 10.77.9.9:5060');
   });
 
-  it('of a colleague is refused as long as he is registered, whatever port and instance it has', async () => {
+  it("rejects another user's Contact while it is registered, regardless of port and instance", async () => {
     const { bench, register, calledAt } = on();
     const instance = ';+sip.instance="<urn:uuid:1>"';
     assert.is(register(bench.phone('bob', 50), COLLEAGUE, instance), '200 REGISTER');
@@ -574,7 +581,7 @@ spec('a Contact', (it) => {
     assert.is(register(mallory, COLLEAGUE), '200 REGISTER');
   });
 
-  it('of a phone that has been given to another seat is its own', () => {
+  it('lets a phone keep its Contact after it is assigned to another seat', () => {
     const { bench, users, register } = on();
     const instance = ';+sip.instance="<urn:uuid:1>"';
     const phone = bench.phone('bob', 50);
@@ -583,11 +590,11 @@ spec('a Contact', (it) => {
     assert.is(register(phone, COLLEAGUE, instance), '200 REGISTER');
     users.set('sip:bob@hospital.example', 'dave');
     phone.flow = { ...phone.flow, remotePort: 40_000 };
-    bench.place(phone, 'udp', phone.flow.remoteAddress, 40_000);
+    bench.attachPhone(phone, 'udp', phone.flow.remoteAddress, 40_000);
     assert.is(register(phone, COLLEAGUE, instance), '200 REGISTER');
   });
 
-  it('where the phone really is can be claimed by nobody before it', () => {
+  it("prefers the phone at the Contact's address over an earlier claim from elsewhere", () => {
     const { bench, register, calledAt } = on();
     const alice = bench.phone('alice', 50);
     assert.is(register(bench.phone('mallory', 66), alice.contact), '200 REGISTER');
@@ -596,7 +603,7 @@ spec('a Contact', (it) => {
   });
 });
 
-spec('a phone that has registered over UDP', (it) => {
+spec('phone registered over UDP', (it) => {
   const invited = (contact: string): string => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['register', 'invite'] });
@@ -604,21 +611,21 @@ spec('a phone that has registered over UDP', (it) => {
     phone.call().request('REGISTER', { contact: `<${contact}>`, headers: { Expires: '300' } });
     app.answer('REGISTER', 200, { Contact: `<${contact}>;expires=300` });
     app.request(`INVITE ${contact}`, {}, SDP);
-    return placeOf(lastSent(bench));
+    return destinationOf(lastSent(bench));
   };
 
-  it('is called at the port of its Contact, whatever port it sends from (18.1.1)', () => {
+  it('is called at its Contact port regardless of its source port (18.1.1)', () => {
     assert.is(invited('sip:tina@10.77.1.80'), 'udp 10.77.1.80:5060');
     assert.is(invited('sip:tina@10.77.1.80:5062'), 'udp 10.77.1.80:5062');
   });
 
-  it('is called where it sends from when its Contact names another host, as behind a NAT', () => {
+  it('is called at its source address if its Contact names another host, as behind NAT', () => {
     assert.is(invited('sip:tina@192.168.1.7:5062'), 'udp 10.77.1.80:49152');
   });
 });
 
-spec('who we are', (it) => {
-  it('is a sips URI for whoever has called one (12.1.1)', () => {
+spec('local identity', (it) => {
+  it('uses a sips Contact if the Request-URI was sips (12.1.1)', () => {
     const contactFor = (target: string): string => {
       const bench = new EngineBench();
       const app = bench.application();
@@ -631,7 +638,7 @@ spec('who we are', (it) => {
     assert.is(contactFor('sip:100@10.77.0.11'), '<sip:10.77.0.11:5061;transport=tls>');
   });
 
-  it('is the service address that was called: Via, Contact and source of all that follows', () => {
+  it('uses the called service address for Via, Contact and source throughout the dialog', () => {
     const bench = new EngineBench();
     const app = bench.application();
     const phone = bench.phone('alice', 50, { localAddress: ADDRESS_B });
@@ -645,7 +652,7 @@ spec('who we are', (it) => {
     assert.is(sent.message.header('Contact'), `<sip:${ADDRESS_B}:5060>`);
   });
 
-  it('is the preferred address in new requests, whose names begin with its id', () => {
+  it('uses the preferred address for new requests and prefixes their tags with its ID', () => {
     const { bench, invite } = calling();
     assert.is(lastSent(bench).flow.localAddress, ADDRESS_A);
     assert.ok((invite.from.tag ?? '').startsWith('a-'));
@@ -653,7 +660,7 @@ spec('who we are', (it) => {
     assert.ok(!invite.callId.includes(ADDRESS_A));
   });
 
-  it('stands for localhost in From, To, Contact and P-Asserted-Identity, nowhere else (facts 2.7)', () => {
+  it('replaces localhost only in From, To, Contact and P-Asserted-Identity (facts 2.7)', () => {
     const { app, phone } = stage();
     const headers = {
       From: '"Desk" <sip:100@localhost>',
@@ -669,7 +676,7 @@ spec('who we are', (it) => {
     assert.is(invite.header('X-Where'), 'sip:100@localhost');
   });
 
-  it('is the default From, Contact and To of a request that says nothing', () => {
+  it('supplies default From, Contact and To headers', () => {
     const { app, phone } = stage();
     app.request('INVITE sip:alice@10.77.1.50', {}, SDP);
     const invite = phone.last('INVITE');
@@ -680,7 +687,7 @@ spec('who we are', (it) => {
     assert.is(phone.last('OPTIONS').header('Contact'), undefined);
   });
 
-  it('is what the application says, where it says it: the Contact of a response, of a request, the To tag', () => {
+  it('uses the Contact and the first To tag that the application supplies', () => {
     const { app, phone, call } = ringing();
     app.answer('INVITE', 180, { To: '<sip:100@10.77.0.11>;tag=chosen', Contact: '<sip:desk@10.77.0.11>' });
     assert.is(phone.last('180 INVITE').to.tag, 'chosen');
@@ -692,8 +699,8 @@ spec('who we are', (it) => {
   });
 });
 
-spec('headers of applications', (it) => {
-  it('that are the engine’s alone are dropped (facts 2.7)', () => {
+spec('headers from applications', (it) => {
+  it('drops headers that the engine controls (facts 2.7)', () => {
     const { app, phone } = stage();
     const forbidden = {
       Via: 'SIP/2.0/UDP evil.example',
@@ -712,7 +719,7 @@ spec('headers of applications', (it) => {
     assert.is(invite.header('X-Ours'), 'stays');
   });
 
-  it('cannot make two headers of one by a line break of any kind', () => {
+  it('prevents header injection through any kind of line break', () => {
     const { app, phone } = stage();
     const headers = { Subject: 'a\rX-Evil: 1', 'X-Name': 'b\nX-Evil: 2', 'X-Nul': 'c\0d' };
     app.request('INVITE sip:alice@10.77.1.50', headers, SDP);
@@ -723,7 +730,7 @@ spec('headers of applications', (it) => {
     assert.is(invite.header('X-Nul'), 'c d');
   });
 
-  it('cannot end the status line early, nor the start line', () => {
+  it('prevents injection through the status line or the request line', () => {
     const { app, phone } = ringing();
     app.command(`sip|${app.last('INVITE').transactionId}|`, 'SIP/2.0 486 Busy\nX-Evil: 1\r\n');
     assert.is(phone.last('486 INVITE').header('X-Evil'), undefined);
@@ -731,14 +738,14 @@ spec('headers of applications', (it) => {
     assert.ok(app.take().includes('NOK invalid request-uri'));
   });
 
-  it('with names that are none are skipped', () => {
+  it('skips headers with invalid names', () => {
     const { app, phone } = stage();
     app.request('INVITE sip:alice@10.77.1.50', { 'Bad Name': 'x', 'X-Good': 'y' }, SDP);
     assert.is(phone.last('INVITE').header('X-Good'), 'y');
     assert.ok(!(phone.last('INVITE').header('Bad Name') ?? '').includes('x'));
   });
 
-  it('in text that is not ASCII leave as UTF-8, and come so', () => {
+  it('passes non-ASCII text as UTF-8 in both directions', () => {
     const { app, phone } = ringing(stage(), { headers: { Subject: 'Grüße' } });
     assert.ok(app.last('INVITE').sipText.includes(Buffer.from('Grüße').toString('latin1')));
     app.answer('INVITE', 486, { 'X-Name': 'Jürgen' });
@@ -746,22 +753,22 @@ spec('headers of applications', (it) => {
   });
 });
 
-spec('the outbound proxy', (it) => {
-  it('of a command gets the request, which names its target all the same', () => {
+spec('outbound proxy', (it) => {
+  it('sends to the proxy named in the command and keeps the Request-URI', () => {
     const { bench, app } = stage();
     app.request('INVITE sip:alice@example.com', {}, SDP, 'sip:10.77.2.9');
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.2.9:5060');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.2.9:5060');
     assert.is(lastSent(bench).message.requestUri, 'sip:alice@example.com');
   });
 
-  it('of the configuration gets every new request', () => {
+  it('sends new requests to the configured proxy', () => {
     const { bench, app } = stage({ settings: { outboundProxy: 'sip:10.77.2.9' } });
     app.request('INVITE sip:alice@example.com', {}, SDP);
-    assert.is(placeOf(lastSent(bench)), 'udp 10.77.2.9:5060');
+    assert.is(destinationOf(lastSent(bench)), 'udp 10.77.2.9:5060');
   });
 });
 
-spec('a name with several addresses (RFC 3263 4.3)', (it) => {
+spec('host name with several addresses (RFC 3263 4.3)', (it) => {
   const on = () => {
     const all = stage();
     const [first, second] = [all.bench.phone('first', 91), all.bench.phone('second', 92)];
@@ -775,7 +782,7 @@ spec('a name with several addresses (RFC 3263 4.3)', (it) => {
     return { ...all, first, second, request };
   };
 
-  it('is called at the next one when the first says nothing, and the first does not go on ringing', async () => {
+  it('fails over when the first address is silent, and cancels it if it rings later', async () => {
     const { bench, app, first, second, request } = on();
     request('INVITE');
     await bench.advance(1400);
@@ -790,11 +797,11 @@ spec('a name with several addresses (RFC 3263 4.3)', (it) => {
     first.call(first.last('INVITE')).respond(first.last('INVITE'), 487);
     second.call(invite).respond(invite, 200, { body: SDP });
     assert.is(app.take(), '180 INVITE, 200 INVITE');
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.not.ok(app.take().includes('408'));
   });
 
-  it('hangs up on whoever picks up at the first one after all', async () => {
+  it('sends ACK and BYE if the first address answers late', async () => {
     const { bench, app, first, request } = on();
     request('INVITE');
     await bench.advance(1600);
@@ -804,7 +811,7 @@ spec('a name with several addresses (RFC 3263 4.3)', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('is asked at the next one when the first cannot serve or cannot be reached', () => {
+  it('fails over on a 503 or a transport error', () => {
     const { bench, app, first, second, request } = on();
     request('OPTIONS');
     first.call(first.last('OPTIONS')).respond(first.last('OPTIONS'), 503);
@@ -816,7 +823,7 @@ spec('a name with several addresses (RFC 3263 4.3)', (it) => {
     assert.is(second.take(), 'INVITE');
   });
 
-  it('is called at the one that serves at once for some minutes', async () => {
+  it('prefers the working address for several minutes', async () => {
     const { bench, first, second, request } = on();
     request('OPTIONS');
     first.call(first.last('OPTIONS')).respond(first.last('OPTIONS'), 503);
@@ -829,14 +836,14 @@ spec('a name with several addresses (RFC 3263 4.3)', (it) => {
     assert.ok(first.take().startsWith('INVITE'));
   });
 
-  it('that cannot be reached at any is told once', () => {
+  it('reports one 503 if no address is reachable', () => {
     const { bench, app } = on();
     bench.isDown = () => true;
     app.request('INVITE sip:120@carrier.example', {}, SDP);
     assert.is(app.take(), 'sent INVITE, 503 INVITE');
   });
 
-  it('is not called again when the callee has rung, or the caller has given up', async () => {
+  it('does not fail over after the callee has rung or the application has cancelled', async () => {
     const { bench, app, first, second, request } = on();
     request('INVITE');
     const rung = first.last('INVITE');

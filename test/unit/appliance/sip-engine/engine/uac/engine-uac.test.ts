@@ -1,7 +1,7 @@
-/** The flows of RFC 3665 section 3 as the calling UA sees them. */
+/** Tests the call flows of RFC 3665 section 3 with the engine as UAC. */
 import { assert, spec } from '../../../../../support/spec.js';
 import { answered as answeredByUs, stage as stageOf } from '../bench-calls.js';
-import { EngineBench, GIVE_UP_MS, SDP } from '../engine-bench.js';
+import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
 
 const FROM = { From: '<sip:100@hospital.example>' };
 
@@ -12,7 +12,7 @@ function stage(options = {}) {
   return { bench, app, phone };
 }
 
-/** The application calls bob; his phone has the INVITE. */
+/** The application has called Bob and the phone has received the INVITE. */
 function calling(options = {}) {
   const all = stage(options);
   all.app.request('INVITE sip:bob@10.77.1.60', FROM, SDP);
@@ -33,8 +33,8 @@ function answered(options = {}) {
   return { ...all, dialogId };
 }
 
-spec('a call that goes out', (it) => {
-  it('rings, is answered, acknowledged and ended by us (RFC 3665 3.1)', () => {
+spec('outgoing call', (it) => {
+  it('rings, is answered and acknowledged, and is ended by the application (RFC 3665 3.1)', () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 100, { toTag: '' });
     call.respond(invite, 180);
@@ -58,7 +58,7 @@ spec('a call that goes out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('has what RFC 3261 8.1.1 asks of every request', () => {
+  it('includes the headers that RFC 3261 8.1.1 requires', () => {
     const { invite } = calling();
     assert.is(invite.requestUri, 'sip:bob@10.77.1.60');
     assert.is(invite.header('To'), '<sip:bob@10.77.1.60>');
@@ -69,7 +69,7 @@ spec('a call that goes out', (it) => {
     assert.is(invite.header('Content-Type'), 'application/sdp');
   });
 
-  it('that its application forgets is acknowledged and ended when the phone has given up (13.3.1.4)', async () => {
+  it('sends ACK and BYE if the application does not acknowledge the 200 in time (13.3.1.4)', async () => {
     const { bench, app, phone, invite, call } = calling();
     call.respond(invite, 200, { body: SDP });
     assert.is(app.take(), '200 INVITE');
@@ -82,14 +82,14 @@ spec('a call that goes out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('that was acknowledged in time goes on', async () => {
+  it('stays up when acknowledged in time', async () => {
     const { bench, phone } = answered();
     await bench.advance(100_000);
     assert.is(phone.take(), '');
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 1 });
   });
 
-  it('meets a busy phone: the ACK is sent at once, that of the application is not needed (RFC 3665 3.9)', () => {
+  it('acknowledges a 486 immediately without the application (RFC 3665 3.9)', () => {
     const { bench, app, phone, invite, call, transactionId } = calling();
     call.respond(invite, 180);
     call.respond(invite, 486);
@@ -105,7 +105,7 @@ spec('a call that goes out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('acknowledges a refusal again when it comes again', () => {
+  it('acknowledges a retransmitted rejection again', () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 486);
     call.respond(invite, 486);
@@ -113,16 +113,16 @@ spec('a call that goes out', (it) => {
     assert.is(app.take(), '486 INVITE');
   });
 
-  it('repeats its INVITE over UDP and gives up after 32 s with a 408 of its own (facts 2.8)', async () => {
+  it('retransmits the INVITE over UDP and generates a 408 after 32 s (facts 2.8)', async () => {
     const { bench, app } = calling();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.equal(bench.times('INVITE'), [0, 500, 1500, 3500, 7500, 15_500, 31_500]);
     assert.is(app.take(), '408 INVITE');
     const { fields } = app.last('408 INVITE');
     assert.equal(fields.slice(2, 7), ['network', '0', 'udp', '', '0']);
   });
 
-  it('is given up by the application while it rings (RFC 3665 3.8)', () => {
+  it('can be cancelled by the application while ringing (RFC 3665 3.8)', () => {
     const { app, phone, invite, call, transactionId } = calling();
     call.respond(invite, 180);
     app.take();
@@ -141,7 +141,7 @@ spec('a call that goes out', (it) => {
     assert.is.not(app.last('sent CANCEL').transactionId, transactionId);
   });
 
-  it('holds a CANCEL back until something was heard (RFC 3261 9.1)', () => {
+  it('holds a CANCEL until a provisional response arrives (RFC 3261 9.1)', () => {
     const { app, phone, invite, call, transactionId } = calling();
     app.cancel(transactionId);
     assert.is(app.take(), 'sent CANCEL');
@@ -150,7 +150,7 @@ spec('a call that goes out', (it) => {
     assert.is(phone.take(), 'CANCEL');
   });
 
-  it('tells a phone that cannot be reached as 503 after the echo (facts 2.8)', () => {
+  it('reports an unreachable phone as 503 after the echo (facts 2.8)', () => {
     const { bench, app } = stage();
     bench.isDown = () => true;
     app.request('INVITE sip:bob@10.77.1.60', FROM, SDP);
@@ -159,7 +159,7 @@ spec('a call that goes out', (it) => {
     assert.equal(fields.slice(3, 7), ['0', 'udp', '', '0']);
   });
 
-  it('asks again with credentials: same Call-ID, From tag and the CSeq the application names (facts 2.6)', () => {
+  it("retries with credentials, using the application's Call-ID, From tag and CSeq (facts 2.6)", () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 407, { headers: { 'Proxy-Authenticate': 'Digest realm="x", nonce="y"' } });
     const headers = {
@@ -179,7 +179,7 @@ spec('a call that goes out', (it) => {
     assert.is(phone.last('ACK').header('Proxy-Authorization'), 'Digest username="u"');
   });
 
-  it('carries the answer in the ACK when the offer was in the 200 (late offer)', () => {
+  it('sends the answer in the ACK if the offer was in the 200 (delayed offer)', () => {
     const { app, phone } = stage();
     app.request('INVITE sip:bob@10.77.1.60', FROM);
     const invite = phone.last('INVITE');
@@ -190,7 +190,7 @@ spec('a call that goes out', (it) => {
     assert.is(phone.last('ACK').header('Content-Type'), 'application/sdp');
   });
 
-  it('is changed by us: the CSeq goes on, the ACK is that of the new INVITE', () => {
+  it('increments CSeq for a re-INVITE and uses that number in the ACK', () => {
     const { app, phone, invite, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     const again = phone.last('INVITE');
@@ -201,7 +201,7 @@ spec('a call that goes out', (it) => {
     assert.is(app.take(), 'sent INVITE, 200 INVITE, sent ACK');
   });
 
-  it('goes on after a change that was refused', () => {
+  it('stays up after a rejected re-INVITE', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(phone.last('INVITE'), 488);
@@ -220,7 +220,7 @@ spec('a call that goes out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('follows a redirection by a new request of the application', () => {
+  it('lets the application follow a redirect with a new request', () => {
     const { bench, app, phone, invite, call } = calling();
     const other = bench.phone('carol', 61);
     call.respond(invite, 302, { contact: '<sip:carol@10.77.1.61>' });
@@ -229,7 +229,7 @@ spec('a call that goes out', (it) => {
     assert.is(other.take(), 'INVITE');
   });
 
-  it('is ended at once when the answer does not say where its phone is', () => {
+  it('hangs up immediately if the 200 has no Contact', () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 200, { body: SDP, contact: '' });
     app.requestInDialog(app.last('200 INVITE').dialogId, 'ACK');
@@ -238,8 +238,8 @@ spec('a call that goes out', (it) => {
   });
 });
 
-spec('other requests that go out', (it) => {
-  it('OPTIONS is repeated until it is answered, the answer told once', async () => {
+spec('other outgoing requests', (it) => {
+  it('retransmits OPTIONS until it is answered and delivers the response once', async () => {
     const { bench, app, phone } = stage();
     app.request('OPTIONS sip:bob@10.77.1.60', FROM);
     await bench.advance(2000);
@@ -254,7 +254,7 @@ spec('other requests that go out', (it) => {
     assert.is(bench.engine.counts().clientRequests, 0);
   });
 
-  it('SUBSCRIBE makes a dialog, and a terminated NOTIFY ends it', () => {
+  it('creates a dialog for SUBSCRIBE and ends it on a terminating NOTIFY', () => {
     const { bench, app, phone } = stage();
     app.request('SUBSCRIBE sip:bob@10.77.1.60', { ...FROM, Event: 'presence' });
     const subscribe = phone.last('SUBSCRIBE');
@@ -271,7 +271,7 @@ spec('other requests that go out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('a NOTIFY that overtakes the 200 of its SUBSCRIBE makes the dialog (RFC 6665 4.1.2.4)', () => {
+  it('creates the dialog from a NOTIFY that overtakes the 200 to SUBSCRIBE (RFC 6665 4.1.2.4)', () => {
     const { bench, app, phone } = stage();
     app.request('SUBSCRIBE sip:bob@10.77.1.60', { ...FROM, Event: 'presence' });
     const subscribe = phone.last('SUBSCRIBE');
@@ -287,12 +287,12 @@ spec('other requests that go out', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 1 });
   });
 
-  it('a subscription that is not renewed ends some time after its end', async () => {
+  it('removes a subscription 64 * T1 after it expires', async () => {
     const { bench, app, phone } = stage();
     app.request('SUBSCRIBE sip:bob@10.77.1.60', { ...FROM, Event: 'presence', Expires: 'soon' });
     const subscribe = phone.last('SUBSCRIBE');
     phone.call(subscribe).respond(subscribe, 200, { headers: { Expires: '60' } });
-    await bench.advance(60_000 + GIVE_UP_MS - 100);
+    await bench.advance(60_000 + TRANSACTION_TIMEOUT_MS - 100);
     assert.is(bench.engine.counts().dialogs.uac, 1);
     await bench.advance(200);
     assert.is(bench.engine.counts().dialogs.uac, 0);
@@ -302,7 +302,7 @@ spec('other requests that go out', (it) => {
     ['that the peer does not know any more', 481],
     ['that nobody answers', 408],
   ] as const) {
-    it(`a NOTIFY ${why} ends the subscription (RFC 6665 4.2.2)`, async () => {
+    it(`ends the subscription on a NOTIFY ${why} (RFC 6665 4.2.2)`, async () => {
       const bench = new EngineBench();
       const app = bench.application({ routes: ['subscribe'] });
       const phone = bench.phone('alice', 50);
@@ -312,13 +312,13 @@ spec('other requests that go out', (it) => {
       const { dialogId } = app.last('sent 202 SUBSCRIBE');
       app.requestInDialog(dialogId, 'NOTIFY', { Event: 'presence', 'Subscription-State': 'active' });
       if (status === 481) call.respond(phone.last('NOTIFY'), 481);
-      else await bench.advance(GIVE_UP_MS);
+      else await bench.advance(TRANSACTION_TIMEOUT_MS);
       assert.ok(app.take().endsWith(`${String(status)} NOTIFY`));
       assert.is(bench.engine.counts().dialogs.uas, 0);
     });
   }
 
-  it('a SUBSCRIBE whose application is gone leaves no subscription behind', () => {
+  it('creates no subscription if the application has disconnected', () => {
     const { bench, app, phone } = stage();
     app.request('SUBSCRIBE sip:bob@10.77.1.60', { ...FROM, Event: 'presence' });
     const subscribe = phone.last('SUBSCRIBE');
@@ -330,7 +330,7 @@ spec('other requests that go out', (it) => {
     assert.is(bench.engine.counts().dialogs.uac, 0);
   });
 
-  it('that there is no room for are refused, and nothing is left of them in the dialog', async () => {
+  it('rejects a request at the transaction limit and leaves the dialog usable', async () => {
     const on = answeredByUs(stageOf({ transactionsMax: 4 }));
     for (let count = 0; count < 4; count += 1) on.phone.call().request('OPTIONS');
     on.app.requestInDialog(on.dialogId, 'INVITE', {}, SDP);

@@ -1,5 +1,5 @@
-/** What the engine refuses by itself (RFC 3261 8.2.2, RFC 3891 3, RFC 4028 9). */
-import { decideRefusal } from '../../../../../../appliance/sip-engine/engine/uas/decide-rejection.js';
+/** Tests the requests that the engine rejects without an application (RFC 3261 8.2.2, RFC 3891 3, RFC 4028 9). */
+import { decideRejection } from '../../../../../../appliance/sip-engine/engine/uas/decide-rejection.js';
 import {
   makeUacDialog,
   makeUasDialog,
@@ -11,7 +11,7 @@ import { FLOW, requestOf, responseOf } from '../sip-text.js';
 
 function refusalOf(request: SipMessage, found?: Dialog, isMerged = false) {
   const policy = { minSe: 90, defaultRefresher: 'none' } as const;
-  return decideRefusal({
+  return decideRejection({
     request,
     isMerged,
     policy,
@@ -31,27 +31,27 @@ function dialogOf(role: 'uas' | 'uac', state: DialogState, method = 'INVITE'): D
     : makeUacDialog({ ...common, request: requestOf(method), response: responseOf(180, method), flow: FLOW });
 }
 
-spec('a request', (it) => {
-  it('that asks for nothing special is given to an application', () => {
+spec('request screening', (it) => {
+  it('passes an ordinary request to an application', () => {
     for (const method of ['INVITE', 'OPTIONS', 'REGISTER', 'FOO'])
       assert.is(statusOf(requestOf(method)), undefined);
   });
 
-  it('that came on two ways gets 482, before anything else', () => {
+  it('rejects a merged request with 482 before any other check', () => {
     assert.is(refusalOf(requestOf('INVITE', { Require: 'what' }), undefined, true)?.status, 482);
   });
 
-  it('that requires what is unknown gets 420 with all of it, and nothing of what is known', () => {
+  it('rejects unknown required extensions with 420 and lists only those', () => {
     const refusal = refusalOf(requestOf('INVITE', { Require: ['timer, warp', '100rel, time'] }));
     assert.is(refusal?.status, 420);
     assert.equal(refusal?.headers, [{ name: 'Unsupported', value: 'warp, time' }]);
   });
 
-  it('that requires what the engine does is taken', () => {
+  it('accepts required extensions that the engine supports', () => {
     assert.is(statusOf(requestOf('INVITE', { Require: '100rel, timer, replaces' })), undefined);
   });
 
-  it('whose session would be too short gets 422 with Min-SE, if it knows what that means', () => {
+  it('rejects a short session interval with 422 and Min-SE if the peer supports timers', () => {
     const headers = { 'Session-Expires': '89', Supported: 'timer' };
     assert.is(statusOf(requestOf('INVITE', headers)), 422);
     assert.is(statusOf(requestOf('UPDATE', headers)), 422);
@@ -66,33 +66,33 @@ spec('Replaces (RFC 3891 3)', (it) => {
   const REPLACES = { Replaces: 'c;to-tag=1;from-tag=2' };
   const EARLY_ONLY = { Replaces: 'c;to-tag=1;from-tag=2;early-only' };
 
-  it('in anything but INVITE gets 400', () => {
+  it('rejects Replaces in a request other than INVITE with 400', () => {
     assert.is(statusOf(requestOf('OPTIONS', REPLACES), dialogOf('uas', 'confirmed')), 400);
   });
 
-  it('of a dialog that is not there, or no call, gets 481', () => {
+  it('rejects an unknown or non-INVITE dialog with 481', () => {
     assert.is(statusOf(requestOf('INVITE', REPLACES)), 481);
     assert.is(statusOf(requestOf('INVITE', REPLACES), dialogOf('uas', 'confirmed', 'SUBSCRIBE')), 481);
   });
 
-  it('of a call between others goes to the application, which may proxy it to them', () => {
+  it('passes a third-party dialog to the application, which may proxy the request', () => {
     assert.is(statusOf(requestOf('INVITE', { Replaces: 'c;to-tag=3;from-tag=2' })), undefined);
   });
 
-  it('of a call that is up goes to the application, but with early-only gets 486', () => {
+  it('passes a confirmed dialog to the application, or rejects with 486 if early-only is set', () => {
     for (const state of ['confirmed', 'confirmedNoAck'] as const) {
       assert.is(statusOf(requestOf('INVITE', REPLACES), dialogOf('uas', state)), undefined);
       assert.is(statusOf(requestOf('INVITE', EARLY_ONLY), dialogOf('uac', state)), 486);
     }
   });
 
-  it('of an early dialog is for those that we began', () => {
+  it('accepts an early dialog only if the engine initiated it', () => {
     assert.is(statusOf(requestOf('INVITE', REPLACES), dialogOf('uas', 'early')), 481);
     assert.is(statusOf(requestOf('INVITE', REPLACES), dialogOf('uac', 'early')), undefined);
     assert.is(statusOf(requestOf('INVITE', EARLY_ONLY), dialogOf('uac', 'early')), undefined);
   });
 
-  it('that cannot be read gets 400', () => {
+  it('rejects a malformed Replaces with 400', () => {
     assert.is(statusOf(requestOf('INVITE', { Replaces: 'c;from-tag=2' })), 400);
   });
 });

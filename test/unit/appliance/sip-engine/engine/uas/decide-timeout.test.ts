@@ -1,19 +1,19 @@
 import {
-  decidePatience,
-  type Patience,
-  type Silence,
+  decideInviteTimeout,
+  type InviteTimeout,
+  type PendingInvite,
 } from '../../../../../../appliance/sip-engine/engine/uas/decide-timeout.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
 const LIMITS = { pendingInviteMs: 5000, fallbackAfterMs: 2000 };
 const NEW = { silentMs: 0, absentMs: 0 };
-const waits = (forMs: number, then: Patience['then'] = 'relay'): Patience => ({ forMs, then });
+const waits = (forMs: number, then: InviteTimeout['then'] = 'relay'): InviteTimeout => ({ forMs, then });
 
-spec('how long an INVITE waits for an application', (it) => {
+spec('INVITE timeout while waiting for an application', (it) => {
   const matrix: readonly [
     sentence: string,
-    Pick<Silence, 'isListed' | 'isRelayed' | 'isHeld'>,
-    expected: Patience | undefined,
+    Pick<PendingInvite, 'isListed' | 'isRelayed' | 'isHeld'>,
+    expected: InviteTimeout | undefined,
   ][] = [
     ['ordinary, held', { isListed: false, isRelayed: false, isHeld: true }, undefined],
     ['ordinary, not held', { isListed: false, isRelayed: false, isHeld: false }, waits(5000, 'refuse')],
@@ -30,28 +30,28 @@ spec('how long an INVITE waits for an application', (it) => {
   ];
   for (const [sentence, who, expected] of matrix)
     it(sentence, () => {
-      assert.equal(decidePatience({ ...who, ...NEW }, LIMITS), expected);
+      assert.equal(decideInviteTimeout({ ...who, ...NEW }, LIMITS), expected);
     });
 
-  it('without a table everything is ordinary', () => {
+  it('treats every call as ordinary without a fallback table', () => {
     const limits = { ...LIMITS, fallbackAfterMs: undefined };
     for (const [sentence, who] of matrix)
       assert.equal(
-        decidePatience({ ...who, ...NEW }, limits),
+        decideInviteTimeout({ ...who, ...NEW }, limits),
         who.isHeld ? undefined : waits(5000, 'refuse'),
         sentence,
       );
   });
 
-  it('what was waited without an application counts, whichever began first, and never below nothing', () => {
+  it('subtracts the longer of the times already waited, down to zero', () => {
     const listed = { isListed: true, isRelayed: false, isHeld: false };
     const forMs = (silentMs: number, absentMs: number): number | undefined =>
-      decidePatience({ ...listed, silentMs, absentMs }, LIMITS)?.forMs;
+      decideInviteTimeout({ ...listed, silentMs, absentMs }, LIMITS)?.forMs;
     assert.equal([forMs(1500, 0), forMs(0, 1500), forMs(700, 60_000)], [500, 500, 0]);
   });
 
-  it('a successor has the whole time for its first word', () => {
+  it('gives a successor application the full timeout for its first response', () => {
     const held = { isListed: true, isRelayed: false, isHeld: true, silentMs: 1900, absentMs: 1900 };
-    assert.equal(decidePatience(held, LIMITS), waits(2000));
+    assert.equal(decideInviteTimeout(held, LIMITS), waits(2000));
   });
 });

@@ -69,27 +69,27 @@ function gateWith(t: TestContext, credentials: string) {
   return { credentialsFile, keyFile, open, heard };
 }
 
-/** Answers the challenge as a phone does. */
+/** Answers the challenge as a phone would and returns whether the gate accepted the request. */
 function isLetIn(gate: DigestGate, user: string, password: string): boolean {
-  const challenge = gate.refuse(requestOf(), flowFrom(PHONE))?.headers?.[0]?.value ?? '';
+  const challenge = gate.check(requestOf(), flowFrom(PHONE))?.headers?.[0]?.value ?? '';
   const nonce = /nonce="([^"]+)"/.exec(challenge)?.[1] ?? '';
   const input = { method: 'REGISTER', uri: URI, nonce, nc: '00000001', cnonce: 'c' };
   const response = digestResponseOf('SHA-256', ha1Of('SHA-256', user, REALM, password), input);
   const who = `Digest username="${user}", realm="${REALM}", nonce="${nonce}", uri="${URI}"`;
   const proof = `${who}, response="${response}", algorithm=SHA-256, qop=auth, nc=00000001, cnonce="c"`;
-  return gate.refuse(requestOf(proof), flowFrom(PHONE)) === undefined;
+  return gate.check(requestOf(proof), flowFrom(PHONE)) === undefined;
 }
 
 spec('digest gate', (it) => {
-  it('a phone with the right password passes, a trunk is not asked', (t) => {
+  it('accepts a phone with the correct password and does not challenge a trunk', (t) => {
     const gate = gateWith(t, users(['103', 'right'])).open();
     assert.ok(isLetIn(gate, '103', 'right'));
     assert.not.ok(isLetIn(gate, '103', 'wrong'));
-    assert.is(gate.refuse(requestOf(), flowFrom('10.9.1.2')), undefined);
-    assert.is(gate.refuse(requestOf(), flowFrom('10.10.1.2'))?.status, 401);
+    assert.is(gate.check(requestOf(), flowFrom('10.9.1.2')), undefined);
+    assert.is(gate.check(requestOf(), flowFrom('10.10.1.2'))?.status, 401);
   });
 
-  it('says from where somebody has proved who he is, and from where not', (t) => {
+  it('reports the source address of failed and successful authentication', (t) => {
     const { open, heard } = gateWith(t, users(['103', 'right']));
     const gate = open();
     isLetIn(gate, '103', 'wrong');
@@ -97,17 +97,21 @@ spec('digest gate', (it) => {
     assert.equal(heard, [`failed ${PHONE}`, `proved ${PHONE}`]);
   });
 
-  it('tells who has passed as it has read it, whatever else is written there', (t) => {
+  it('returns the username from the credentials that it verifies and ignores other parameters and realms', (t) => {
     const gate = gateWith(t, users(['103', 'right'])).open();
     const other = 'Digest username="101", realm="elsewhere", nonce="n", uri="sip:x", response="r"';
     const own = `Digest x-username="101", username="103", realm="${REALM}", nonce="n", uri="${URI}", response="r"`;
     for (const values of [[own], [other, own], [own, other]])
       assert.is(gate.findUser(requestOf(...values), PHONE), '103');
     assert.is(gate.findUser(requestOf(other), PHONE), undefined);
-    assert.is(gate.findUser(requestOf(own), '10.9.1.2'), undefined, 'a carrier proves nothing');
+    assert.is(
+      gate.findUser(requestOf(own), '10.9.1.2'),
+      undefined,
+      'an exempt source has no authenticated user',
+    );
   });
 
-  it('a phone that was added passes after a reload, one that was removed does not', (t) => {
+  it('applies added and removed users on reload', (t) => {
     const { credentialsFile, open } = gateWith(t, users(['103', 'right']));
     const gate = open();
     writeFileSync(credentialsFile, users(['104', 'new']));
@@ -117,7 +121,7 @@ spec('digest gate', (it) => {
     assert.not.ok(isLetIn(gate, '103', 'right'));
   });
 
-  it('a file that cannot be used is refused by name, and the users of before still count', (t) => {
+  it('rejects an invalid credentials file by name and keeps the previous users', (t) => {
     const { credentialsFile, open } = gateWith(t, users(['103', 'right']));
     const gate = open();
     const bad = ['{"103": secret', '[]', '{"103": "secret"}', '{"103": {"password": "secret"}}'];
@@ -138,7 +142,7 @@ spec('digest gate', (it) => {
     assert.throws(open, /users for digest/);
   });
 
-  it('with a key that is too short is not opened', (t) => {
+  it('fails to open if the key is too short or missing', (t) => {
     const { keyFile, open } = gateWith(t, users(['103', 'right']));
     writeFileSync(keyFile, 'short');
     assert.throws(

@@ -1,4 +1,7 @@
-/** Two engines with one table: emergencies go on when no application answers (continuity rule 19b). */
+/**
+ * Tests two engines that share a fallback table: emergency calls are forwarded when no application answers (continuity
+ * rule 19b).
+ */
 import { FakeClock } from '../../../../../../cluster/base/clock.js';
 import { seededRng } from '../../../../../../cluster/base/rng.js';
 import type { FallbackConfig } from '../../../../../../appliance/sip-engine/config/engine-config.js';
@@ -9,10 +12,10 @@ import type { PhoneCall, VirtualPhone } from '../virtual-phone.js';
 
 const EMERGENCY = `sip:120@${ADDRESS_A}`;
 const [LINE_HOST, BACKUP_HOST] = [90, 91];
-const HOUSE = '<sip:+861065129000@localhost>';
+const HOSPITAL_IDENTITY = '<sip:+861065129000@localhost>';
 
 function tableOf(partner: string): FallbackConfig {
-  const line = (host: number) => ({ uri: `sip:120@10.77.1.${String(host)}`, identity: HOUSE });
+  const line = (host: number) => ({ uri: `sip:120@10.77.1.${String(host)}`, identity: HOSPITAL_IDENTITY });
   const targets = [{ uri: `sip:${partner}:5060` }, line(LINE_HOST), line(BACKUP_HOST)];
   return {
     afterMs: 2000,
@@ -59,8 +62,8 @@ function callEmergency(caller: VirtualPhone, uri = EMERGENCY): PhoneCall {
   return call;
 }
 
-spec('a call for which no application answers', (it) => {
-  it('goes to the partner after 2 s, whose application sees the caller, and both can end it', async () => {
+spec('emergency fallback when no application answers', (it) => {
+  it("relays to the partner after 2 s with the caller's source address and routes in-dialog requests both ways", async () => {
     const { clock, a, b, caller } = makePair();
     const hung = a.application();
     const colleague = b.application();
@@ -87,13 +90,13 @@ spec('a call for which no application answers', (it) => {
     call.request('BYE');
     await clock.advance(10);
     assert.ok(colleague.take().endsWith('BYE'));
-    // What comes too late is refused, and the caller hears none of it.
+    // A late answer from the first application is rejected and does not reach the caller.
     hung.answer('INVITE', 200, {}, SDP);
     assert.match(hung.take(), /NOK/);
     assert.is(a.engine.counts().relayed, 1);
   });
 
-  it('is not asked for a password by the partner, which believes nobody else that', async () => {
+  it('skips authentication for a call relayed by the partner, but not for a copied X-Relayed-For header', async () => {
     const refuse = () => ({ kind: 'refuse', refusal: { status: 401, reason: 'Unauthorized' } }) as const;
     const { clock, a, b, caller } = makePair('gate', refuse);
     const colleague = b.application();
@@ -102,14 +105,14 @@ spec('a call for which no application answers', (it) => {
     assert.is(colleague.take(), 'INVITE');
     const mark = colleague.message('INVITE').header('X-Relayed-For') ?? '';
     assert.match(mark, /^udp 10\.77\.1\.50 5060 /);
-    const stranger = b.phone('stranger', 66, { localAddress: ADDRESS_B });
-    const call = stranger.call();
+    const unknownSource = b.phone('stranger', 66, { localAddress: ADDRESS_B });
+    const call = unknownSource.call();
     call.invite({ headers: { 'X-Relayed-For': mark } });
-    assert.match(stranger.take(), /401/);
+    assert.match(unknownSource.take(), /401/);
     assert.is(a.engine.counts().relayed, 1);
   });
 
-  it('goes to a successor that comes in time, and to nobody else', async () => {
+  it('does not relay if a successor application responds in time', async () => {
     const { clock, a, b, caller } = makePair();
     const first = a.application();
     const colleague = b.application();
@@ -125,7 +128,7 @@ spec('a call for which no application answers', (it) => {
     assert.is(`${second.take()}; ${colleague.take()}`, 'sent 180 INVITE; ');
   });
 
-  it('goes to the partner when the application dies that let it ring, and at once when none was there for long', async () => {
+  it('relays 2 s after the ringing application is lost, and immediately after a long absence', async () => {
     const { clock, a, b, caller } = makePair();
     const first = a.application();
     const colleague = b.application();
@@ -143,7 +146,7 @@ spec('a call for which no application answers', (it) => {
     assert.is(colleague.take(), 'INVITE');
   });
 
-  it('rings for as long as its application says that it serves it, and goes to the partner 2 s after the last time', async () => {
+  it('keeps ringing while the application sends serving commands, and relays 2 s after the last one', async () => {
     const { clock, a, b, caller } = makePair();
     const [hanging, colleague] = [a.application(), b.application()];
     callEmergency(caller);
@@ -159,7 +162,7 @@ spec('a call for which no application answers', (it) => {
   });
 
   for (const end of ['is answered', 'is cancelled', 'has moved with its address'] as const)
-    it(`stays where it is when its application says no more because it ${end}`, async () => {
+    it(`does not relay when serving commands stop because the call ${end}`, async () => {
       const { clock, a, caller } = makePair();
       const application = a.application();
       const call = callEmergency(caller);
@@ -167,22 +170,22 @@ spec('a call for which no application answers', (it) => {
       application.command(`serving|${application.last('INVITE').transactionId}`);
       if (end === 'is answered') application.answer('INVITE', 200, {}, SDP);
       else if (end === 'is cancelled') call.cancel();
-      else assert.ok(a.engine.letGo('a', 9));
+      else assert.ok(a.engine.release('a', 9));
       await clock.advance(3000);
       assert.is(a.engine.counts().relayed, 0);
     });
 
-  it('goes to the partner at once when the application that let it ring cannot serve it, and never back', async () => {
+  it('relays immediately on an elsewhere command, and never back from the partner', async () => {
     const { clock, a, b, caller } = makePair();
-    const ill = a.application();
+    const unhealthy = a.application();
     const colleague = b.application();
     const call = callEmergency(caller);
-    ill.answer('INVITE', 180);
-    ill.take();
-    ill.command(`elsewhere|${ill.last('INVITE').transactionId}`);
+    unhealthy.answer('INVITE', 180);
+    unhealthy.take();
+    unhealthy.command(`elsewhere|${unhealthy.last('INVITE').transactionId}`);
     await clock.advance(10);
-    assert.is(`${ill.take()}; ${colleague.take()}`, 'CANCEL, OK; INVITE');
-    assert.match(ill.last('CANCEL').sipText, 'Sent elsewhere');
+    assert.is(`${unhealthy.take()}; ${colleague.take()}`, 'CANCEL, OK; INVITE');
+    assert.match(unhealthy.last('CANCEL').sipText, 'Sent elsewhere');
     colleague.command(`elsewhere|${colleague.last('INVITE').transactionId}`);
     assert.match(colleague.take(), /^NOK/);
     colleague.answer('INVITE', 200, {}, SDP);
@@ -192,7 +195,7 @@ spec('a call for which no application answers', (it) => {
     assert.match(colleague.take(), /ACK$/);
   });
 
-  it('goes outside when the partner has nobody either, as a call of the house, and never back', async () => {
+  it("tries the PSTN targets with the hospital's identity if the partner does not answer either", async () => {
     const { clock, a, b, caller, line, backup } = makePair();
     a.application();
     const hung = b.application();
@@ -204,7 +207,7 @@ spec('a call for which no application answers', (it) => {
     const invite = line.last('INVITE');
     assert.equal(
       [invite.requestUri, invite.header('P-Asserted-Identity'), invite.header('X-Relayed-For')],
-      [`sip:120@10.77.1.${String(LINE_HOST)}`, HOUSE, undefined],
+      [`sip:120@10.77.1.${String(LINE_HOST)}`, HOSPITAL_IDENTITY, undefined],
     );
     line.call(invite).respond(invite, 503);
     await clock.advance(10);
@@ -219,7 +222,7 @@ spec('a call for which no application answers', (it) => {
     );
   });
 
-  it('is known by To where a carrier calls the name that we registered', async () => {
+  it('matches on To when a carrier calls the registered username', async () => {
     const { clock, b, caller } = makePair();
     const colleague = b.application();
     const call = caller.call();
@@ -229,7 +232,7 @@ spec('a call for which no application answers', (it) => {
     assert.is(colleague.message('INVITE').requestUri, `sip:999@${ADDRESS_B}:5060`);
   });
 
-  it('is refused as ever, or waits, when its number is not in the table', async () => {
+  it('does not relay a number that is not in the table', async () => {
     const { clock, a, b, caller } = makePair();
     const colleague = b.application();
     const refused = callEmergency(caller, `sip:100@${ADDRESS_A}`);
@@ -240,24 +243,24 @@ spec('a call for which no application answers', (it) => {
     await clock.advance(60_000);
     assert.is(`${hung.take()}; ${colleague.take()}; ${caller.take()}`, 'INVITE; ; 100 INVITE');
     hung.command(`elsewhere|${hung.last('INVITE').transactionId}`);
-    assert.match(hung.take(), /^NOK/, 'it is still there');
+    assert.match(hung.take(), /^NOK/, 'the call stays with the application');
     hung.answer('INVITE', 180);
     assert.is(caller.take(), '180 INVITE');
   });
 });
 
-/** What an application does with a call. */
+/** The possible behaviours of an application. */
 const WAYS = ['away', 'hung', 'answers'] as const;
 const RUNS = 60;
 const STEP_MS = 100;
 const PLAYED_MS = 8000;
-/** 2 s here, 1 s at the partner, 1 s for a line that is dead. */
+/** 2 s locally, 1 s at the partner and 1 s for an unresponsive line. */
 const ANSWERED_MS_MAX = 4200;
-/** Who says nothing at all is given up then; only after that a caller who has hung up hears of it. */
+/** Long enough for a silent target to time out. Only then does a caller that has cancelled get its final response. */
 const SILENCE_ENDS_MS = 40_000;
 
-spec('emergencies while anything may be dead, in any order', (it) => {
-  it(`${String(RUNS)} calls: one answer each, in time, by somebody who could; whoever had it and did not answer is told`, async () => {
+spec('emergency fallback under random failures', (it) => {
+  it(`gives each of ${String(RUNS)} calls one final response, answers in time if possible, and cancels the unanswered offers`, async () => {
     for (let run = 0; run < RUNS; run += 1) {
       const incident = new Incident(`fallback ${String(run)}`);
       await incident.play();
@@ -266,15 +269,15 @@ spec('emergencies while anything may be dead, in any order', (it) => {
   });
 });
 
-/** One call, and everything that goes wrong around it. */
+/** One emergency call with a random set of failures. */
 class Incident {
   readonly #pair: Pair;
   readonly #story: Readonly<Record<string, unknown>>;
   readonly #applications: VirtualApplication[] = [];
-  /** Of those, who answers. */
+  /** The applications that answer calls. */
   readonly #willing = new Set<VirtualApplication>();
   readonly #lines: readonly { readonly phone: VirtualPhone; readonly isWell: boolean }[];
-  /** What happens, by when. */
+  /** Scheduled events with their times. */
   readonly #events: { readonly atMs: number; readonly run: () => void }[] = [];
   readonly #canBeAnswered: boolean;
   readonly #answered = new Set<string>();
@@ -318,7 +321,7 @@ class Incident {
     for (let nowMs = 0; nowMs <= PLAYED_MS; nowMs += STEP_MS) {
       for (const { atMs, run } of this.#events) if (atMs >= nowMs && atMs < nowMs + STEP_MS) run();
       for (const application of this.#willing) if (application.isAlive) this.#answerAt(application);
-      for (const { phone, isWell } of this.#lines) if (isWell) this.#answerOutside(phone);
+      for (const { phone, isWell } of this.#lines) if (isWell) this.#answerExternal(phone);
       await clock.advance(STEP_MS);
     }
     this.#answeredMs = a.times('200 INVITE')[0] ?? Infinity;
@@ -347,7 +350,7 @@ class Incident {
       if (this.#isFirst(`${application.id} ${id}`)) application.respond(id, 200, {}, SDP);
   }
 
-  #answerOutside(phone: VirtualPhone): void {
+  #answerExternal(phone: VirtualPhone): void {
     for (const invite of phone.all('INVITE'))
       if (this.#isFirst(`${phone.user} ${invite.via.branch ?? ''}`))
         phone.call(invite).respond(invite, 200, { body: SDP });
@@ -359,7 +362,7 @@ class Incident {
     return isFirst;
   }
 
-  /** INVITEs that it has and did not answer. */
+  /** Counts the INVITEs that the application received and that were neither answered nor cancelled. */
   #countOpen(application: VirtualApplication): number {
     const cancelled = application.told
       .filter(({ name }) => name === 'CANCEL')
@@ -374,7 +377,7 @@ function invitesOf({ told }: VirtualApplication): readonly string[] {
   return told.filter(({ name }) => name === 'INVITE').map(({ transactionId }) => transactionId);
 }
 
-/** Each once, however often it was sent. */
+/** Returns the distinct final responses to INVITE, ignoring retransmissions. */
 function finalsOf({ received }: VirtualPhone): readonly string[] {
   const finals = received.filter(({ status, cseq }) => status >= 200 && cseq.method === 'INVITE');
   return [...new Set(finals.map(({ status, to }) => `${String(status)} ${to.tag ?? ''}`))];

@@ -1,7 +1,7 @@
-/** Reliable provisional responses (RFC 3262) and UPDATE (RFC 3311), on both sides. */
+/** Tests reliable provisional responses (RFC 3262) and UPDATE (RFC 3311), as UAS and as UAC. */
 import { assert, spec } from '../../../../../support/spec.js';
-import { answered, calling, forget, ringing, stage } from '../bench-calls.js';
-import { GIVE_UP_MS, SDP } from '../engine-bench.js';
+import { answered, calling, clearReceived, ringing, stage } from '../bench-calls.js';
+import { TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
 import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
 
 const SUPPORTED = { headers: { Supported: '100rel' } };
@@ -19,8 +19,8 @@ function ringingReliably() {
   return { ...all, progress };
 }
 
-spec('a reliable provisional response of ours', (it) => {
-  it('has Require and RSeq, and is acknowledged by a PRACK that the application answers', () => {
+spec('sending a reliable provisional response', (it) => {
+  it('adds Require and RSeq and delivers the PRACK to the application', () => {
     const { app, phone, call, progress } = ringingReliably();
     assert.ok(progress.require.includes('100rel'));
     assert.ok((progress.rseq ?? 0) >= 1);
@@ -32,20 +32,20 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.take(), '183 INVITE, 200 PRACK');
   });
 
-  it('is repeated at T1, doubling without the limit T2, until its PRACK is here (RFC 3262 3)', async () => {
+  it('retransmits from T1, doubling without the T2 cap, until the PRACK arrives (RFC 3262 3)', async () => {
     const { bench, app, phone, call, progress } = ringingReliably();
     await bench.advance(16_000);
     assert.equal(bench.times('183 INVITE'), [0, 500, 1500, 3500, 7500, 15_500]);
     call.request('PRACK', { headers: rack(progress) });
     app.answer('PRACK', 200);
     phone.take();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(phone.take(), '');
   });
 
-  it('without its PRACK the INVITE is refused with 5xx after 64 * T1 (RFC 3262 3)', async () => {
+  it('rejects the INVITE with 5xx after 64 * T1 without a PRACK (RFC 3262 3)', async () => {
     const { bench, app, phone } = ringingReliably();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     const status = phone.received.at(-1)?.status ?? 0;
     assert.ok(status >= 500 && status < 600, String(status));
     app.answer('INVITE', 200, {}, SDP);
@@ -53,7 +53,7 @@ spec('a reliable provisional response of ours', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('is sent one at a time: the next has its turn after the PRACK, with the next RSeq', () => {
+  it('sends the next one only after the PRACK, with the next RSeq', () => {
     const { app, phone, call, progress } = ringingReliably();
     app.answer('INVITE', 180, RELIABLE);
     assert.is(phone.take(), '183 INVITE');
@@ -62,7 +62,7 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.last('180 INVITE').rseq, (progress.rseq ?? 0) + 1);
   });
 
-  it('holds the 2xx back while its description waits for a PRACK (RFC 3262 3)', () => {
+  it('holds the 2xx while a provisional response with SDP is unacknowledged (RFC 3262 3)', () => {
     const { app, phone, call, progress } = ringingReliably();
     app.answer('INVITE', 200, {}, SDP);
     assert.is(phone.take(), '183 INVITE');
@@ -73,7 +73,7 @@ spec('a reliable provisional response of ours', (it) => {
     assert.ok(app.take().endsWith('ACK'));
   });
 
-  it('does not hold back a refusal, nor a 2xx when it has no description', () => {
+  it('does not hold a rejection, or a 2xx after a provisional response without SDP', () => {
     const refused = ringingReliably();
     refused.app.answer('INVITE', 486);
     assert.is(refused.phone.take(), '183 INVITE, 486 INVITE');
@@ -83,23 +83,23 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.take(), '180 INVITE, 200 INVITE');
   });
 
-  it('is not repeated after the final response, but its PRACK still accepted (RFC 3262 3)', async () => {
+  it('stops retransmitting after the final response but still accepts the PRACK (RFC 3262 3)', async () => {
     const { bench, app, phone, call } = ringing(stage(), SUPPORTED);
     app.answer('INVITE', 180, RELIABLE);
     app.answer('INVITE', 200, {}, SDP);
     call.learn(phone.last('180 INVITE'));
     call.request('PRACK', { headers: rack(phone.last('180 INVITE')) });
-    // Not by the application, for which the early dialog is over.
+    // The engine answers this PRACK itself, because the early dialog has ended for the application.
     assert.not.ok(app.take().includes('PRACK'));
     assert.ok(phone.take().endsWith('200 PRACK'));
     call.ack(phone.last('200 INVITE'), {});
-    forget({ bench, app, phone });
-    await bench.advance(GIVE_UP_MS);
+    clearReceived({ bench, app, phone });
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(phone.take(), '');
     assert.is(bench.times('180 INVITE').length, 1);
   });
 
-  it('refuses a PRACK that matches nothing with 481, and goes on waiting', async () => {
+  it('rejects a non-matching PRACK with 481 and keeps retransmitting', async () => {
     const { bench, app, phone, call, progress } = ringingReliably();
     const wrong = [
       `${String((progress.rseq ?? 0) + 1)} 1 INVITE`,
@@ -114,7 +114,7 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.take(), '183 INVITE');
   });
 
-  it('refuses a second PRACK for the same response with 481, repeats the answer to a repeated one', () => {
+  it('repeats the response to a retransmitted PRACK and rejects a second PRACK with 481', () => {
     const { app, phone, call, progress } = ringingReliably();
     phone.take();
     call.request('PRACK', { headers: rack(progress) });
@@ -124,7 +124,7 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.take(), '200 PRACK, 200 PRACK, 481 PRACK');
   });
 
-  it('is refused to the application when the peer does not know 100rel (facts 2.6)', () => {
+  it('reports an error to the application if the peer does not support 100rel (facts 2.6)', () => {
     const { app, phone } = ringing();
     app.answer('INVITE', 183, RELIABLE, SDP);
     assert.is(app.take(), 'NOK Remote endpoint does not support 100rel');
@@ -133,27 +133,27 @@ spec('a reliable provisional response of ours', (it) => {
     assert.is(phone.take(), '200 INVITE');
   });
 
-  it('is not repeated any more when the caller gives up', async () => {
+  it('stops retransmitting when the caller cancels', async () => {
     const { bench, phone, call } = ringingReliably();
     call.cancel();
     call.ackRefusal(phone.last('487 INVITE'));
     phone.take();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(phone.take(), '');
   });
 
-  it('needs no PRACK when it is not reliable', async () => {
+  it('does not expect a PRACK for an unreliable response', async () => {
     const { bench, app, phone } = ringing(stage(), SUPPORTED);
     app.answer('INVITE', 180);
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(phone.take(), '180 INVITE');
   });
 });
 
-spec('a caller who requires reliable responses (RFC 3262 3)', (it) => {
+spec('caller that requires 100rel (RFC 3262 3)', (it) => {
   const demanding = () => ringing(stage(), { headers: RELIABLE });
 
-  it('gets them also from an application that knows nothing of them', async () => {
+  it('sends provisional responses reliably even if the application does not request it', async () => {
     const { bench, app, phone, call } = demanding();
     app.answer('INVITE', 180);
     await bench.advance(500);
@@ -167,7 +167,7 @@ spec('a caller who requires reliable responses (RFC 3262 3)', (it) => {
     assert.is(phone.take(), '200 PRACK, 200 INVITE');
   });
 
-  it('and gives up while the answer waits for his PRACK has not been answered', () => {
+  it('fails the held 200 if the caller cancels before sending PRACK', () => {
     const { app, phone, call } = demanding();
     app.answer('INVITE', 183, {}, SDP);
     app.answer('INVITE', 200, {}, SDP);
@@ -177,20 +177,20 @@ spec('a caller who requires reliable responses (RFC 3262 3)', (it) => {
     assert.is(phone.take(), '183 INVITE, 200 CANCEL, 487 INVITE');
   });
 
-  it('and acknowledges none has given up, for the application', async () => {
+  it('reports a CANCEL to the application and sends 504 if no PRACK arrives', async () => {
     const { bench, app, phone } = demanding();
     app.answer('INVITE', 180);
     app.take();
-    await bench.advance(GIVE_UP_MS);
+    await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.is(app.take(), 'CANCEL');
     assert.ok(phone.take().endsWith('504 INVITE'));
   });
 });
 
-spec('a reliable provisional response of the peer', (it) => {
+spec('receiving a reliable provisional response', (it) => {
   const reliable = (rseq: number) => ({ headers: { Require: '100rel', RSeq: String(rseq) }, body: SDP });
 
-  it('is told, and acknowledged by the PRACK of the application with the next CSeq', () => {
+  it("delivers it and sends the application's PRACK with the next CSeq", () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 183, reliable(7));
     const { dialogId } = app.last('183 INVITE');
@@ -202,13 +202,13 @@ spec('a reliable provisional response of the peer', (it) => {
     assert.is(prack.to.tag, call.localTag);
     call.respond(prack, 200);
     assert.is(app.take(), '183 INVITE, sent PRACK, 200 PRACK');
-    // The ACK has the CSeq of the INVITE all the same.
+    // The ACK still uses the CSeq of the INVITE.
     call.respond(invite, 200);
     app.requestInDialog(dialogId, 'ACK');
     assert.is(phone.last('ACK').cseq.number, invite.cseq.number);
   });
 
-  it('is not told twice, nor after a gap (RFC 3262 4)', () => {
+  it('drops duplicate and out-of-order RSeq numbers (RFC 3262 4)', () => {
     const { app, invite, call } = calling();
     call.respond(invite, 183, reliable(7));
     call.respond(invite, 183, reliable(7));
@@ -219,7 +219,7 @@ spec('a reliable provisional response of the peer', (it) => {
     assert.is(app.take(), '183 INVITE, 183 INVITE');
   });
 
-  it('is counted for each branch of a fork by itself (RFC 3262 4)', () => {
+  it('tracks RSeq separately for each branch of a fork (RFC 3262 4)', () => {
     const { bench, app, invite, call } = calling();
     const fork = bench.phone('carol', 61).call(invite);
     call.respond(invite, 183, reliable(7));
@@ -230,11 +230,11 @@ spec('a reliable provisional response of the peer', (it) => {
 });
 
 spec('UPDATE (RFC 3311)', (it) => {
-  it('before the answer goes by the name of its INVITE and is answered under it (facts 2.6)', () => {
+  it("delivers and answers an early UPDATE under the INVITE's transaction ID (facts 2.6)", () => {
     const { app, phone, call } = ringingReliably();
     call.request('PRACK', { headers: rack(phone.last('183 INVITE')) });
     app.answer('PRACK', 200);
-    forget({ app, phone } as never);
+    clearReceived({ app, phone } as never);
     call.request('UPDATE', { body: SDP });
     const { transactionId } = app.last('INVITE');
     assert.is(app.last('UPDATE').transactionId, transactionId);
@@ -244,7 +244,7 @@ spec('UPDATE (RFC 3311)', (it) => {
     assert.is(phone.take(), '200 INVITE');
   });
 
-  it('in a call moves the peer and has a Contact in its 2xx (RFC 3311 5.2)', () => {
+  it('refreshes the remote target and adds a Contact to the 2xx (RFC 3311 5.2)', () => {
     const { bench, app, phone, call, dialogId } = answered();
     const moved = bench.phone('alice', 51);
     moved.flow = phone.flow;
@@ -255,7 +255,7 @@ spec('UPDATE (RFC 3311)', (it) => {
     assert.is(bench.sent.at(-1)?.message.requestUri, 'sip:alice@10.77.1.50:5070');
   });
 
-  it('that comes while another is not answered gets 500 with Retry-After (5.2)', () => {
+  it('rejects an overlapping UPDATE with 500 and Retry-After (5.2)', () => {
     const { app, phone, call } = answered();
     call.request('UPDATE', { body: SDP });
     call.request('UPDATE', { body: SDP });
@@ -268,7 +268,7 @@ spec('UPDATE (RFC 3311)', (it) => {
     assert.is(phone.take(), '200 UPDATE, 200 UPDATE');
   });
 
-  it('with an offer while ours waits for an answer gets 491 (5.2)', () => {
+  it('rejects an offer with 491 while an outgoing UPDATE offer is pending (5.2)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'UPDATE', {}, SDP);
     call.request('UPDATE', { body: SDP });
@@ -278,14 +278,14 @@ spec('UPDATE (RFC 3311)', (it) => {
     assert.is(app.take(), 'sent UPDATE, 200 UPDATE, UPDATE');
   });
 
-  it('with an offer while our re-INVITE with one waits gets 491 (5.2)', () => {
+  it('rejects an offer with 491 while an outgoing re-INVITE offer is pending (5.2)', () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.request('UPDATE', { body: SDP });
     assert.is(phone.take(), 'INVITE, 491 UPDATE');
   });
 
-  it('with an offer while the peer waits for the answer to its re-INVITE gets 500 (5.2)', () => {
+  it("rejects an offer with 500 while the peer's re-INVITE is unanswered (5.2)", () => {
     const { phone, call } = answered();
     call.request('INVITE', { body: SDP });
     call.request('UPDATE', { body: SDP });
@@ -293,14 +293,14 @@ spec('UPDATE (RFC 3311)', (it) => {
     assert.ok(phone.last('500 UPDATE').retryAfter !== undefined);
   });
 
-  it('without an offer is let through beside our re-INVITE', () => {
+  it('accepts an UPDATE without an offer during an outgoing re-INVITE', () => {
     const { app, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.request('UPDATE');
     assert.is(app.take(), 'sent INVITE, UPDATE');
   });
 
-  it('of ours in an early dialog goes to the branch that rang', () => {
+  it('sends an UPDATE in an early dialog to the ringing branch', () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 183, { headers: { Require: '100rel', RSeq: '1' }, body: SDP });
     const { dialogId } = app.last('183 INVITE');

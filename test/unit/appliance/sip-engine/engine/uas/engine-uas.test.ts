@@ -1,6 +1,6 @@
-/** The flows of RFC 3665 section 3 as the called UA sees them, and what else a UAS owes its peer. */
+/** Tests the call flows of RFC 3665 section 3 with the engine as UAS, and the other obligations of a UAS. */
 import { assert, spec } from '../../../../../support/spec.js';
-import { EngineBench, GIVE_UP_MS, SDP } from '../engine-bench.js';
+import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
 
 function stage(options = {}) {
   const bench = new EngineBench(options);
@@ -21,8 +21,8 @@ function answered(options = {}) {
   return { ...all, dialogId };
 }
 
-spec('a call that comes in', (it) => {
-  it('rings, is answered, acknowledged and ended by the caller (RFC 3665 3.1)', () => {
+spec('incoming call', (it) => {
+  it('rings, is answered and acknowledged, and is ended by the caller (RFC 3665 3.1)', () => {
     const { app, phone, call } = stage();
     call.invite();
     assert.is(phone.take(), '100 INVITE');
@@ -40,7 +40,7 @@ spec('a call that comes in', (it) => {
     assert.is(app.take(), 'sent 200 BYE');
   });
 
-  it('has one To tag in every response but the 100, which has none (RFC 3261 8.2.6.2)', () => {
+  it('uses one To tag in all responses, and none in the 100 (RFC 3261 8.2.6.2)', () => {
     const { app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 180);
@@ -51,7 +51,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.last('200 INVITE').to.tag, tag);
   });
 
-  it('gets Via, From, Call-ID and CSeq of its INVITE back (RFC 3261 8.2.6.2)', () => {
+  it('copies Via, From, Call-ID and CSeq into the responses (RFC 3261 8.2.6.2)', () => {
     const { app, phone, call } = stage();
     call.invite({ headers: { Timestamp: '54' } });
     app.answer('INVITE', 180);
@@ -65,7 +65,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.last('100 INVITE').header('Timestamp'), '54');
   });
 
-  it('finds its way back through a proxy that wrote all Vias into one line (RFC 3261 7.3.1)', () => {
+  it('keeps all Vias when a proxy has combined them in one line (RFC 3261 7.3.1)', () => {
     const { app, phone, call } = stage();
     const [top, below] = [phone.via('z9hG4bKproxy'), 'SIP/2.0/UDP 10.77.1.60;branch=z9hG4bKcaller'];
     call.invite({ via: `${top}, ${below}` });
@@ -76,7 +76,7 @@ spec('a call that comes in', (it) => {
     }
   });
 
-  it('is given up through such a proxy of RFC 2543, whose CANCEL has the first Via alone', () => {
+  it('matches a CANCEL from an RFC 2543 proxy that carries only the top Via', () => {
     const { phone, call } = stage();
     const top = `SIP/2.0/UDP ${phone.hostPort}`;
     call.invite({ via: `${top}, SIP/2.0/UDP 10.77.1.60` });
@@ -84,7 +84,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.take(), '100 INVITE, 200 CANCEL, 487 INVITE');
   });
 
-  it('is refused as busy, and the ACK is not told (RFC 3665 3.9)', async () => {
+  it('is rejected with 486 without delivering the ACK (RFC 3665 3.9)', async () => {
     const { bench, app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 486);
@@ -97,17 +97,17 @@ spec('a call that comes in', (it) => {
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('repeats a refusal that is not acknowledged until timer H', async () => {
+  it('retransmits an unacknowledged rejection until timer H', async () => {
     const { bench, app, call } = stage();
     call.invite();
     app.answer('INVITE', 486);
     await bench.advance(60_000);
     assert.equal(bench.times('486 INVITE').slice(0, 5), [0, 500, 1500, 3500, 7500]);
-    assert.ok((bench.times('486 INVITE').at(-1) ?? 0) < GIVE_UP_MS);
+    assert.ok((bench.times('486 INVITE').at(-1) ?? 0) < TRANSACTION_TIMEOUT_MS);
     assert.is(bench.engine.counts().transactions.transactions, 0);
   });
 
-  it('is given up by its caller before it is answered (RFC 3665 3.8)', () => {
+  it('can be cancelled by the caller before it is answered (RFC 3665 3.8)', () => {
     const { app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 180);
@@ -116,16 +116,16 @@ spec('a call that comes in', (it) => {
     call.cancel();
     assert.is(phone.take(), '200 CANCEL, 487 INVITE');
     assert.is(app.take(), 'CANCEL');
-    const told = app.last('CANCEL');
-    assert.is(told.transactionId, app.last('INVITE').transactionId);
-    assert.is(told.dialogId, app.last('sent 180 INVITE').dialogId);
+    const received = app.last('CANCEL');
+    assert.is(received.transactionId, app.last('INVITE').transactionId);
+    assert.is(received.dialogId, app.last('sent 180 INVITE').dialogId);
     assert.is(phone.last('200 CANCEL').to.tag, phone.last('487 INVITE').to.tag);
     app.answer('INVITE', 200, {}, SDP);
     assert.is(app.take(), 'NOK Response not sent due to unknown transaction');
     assert.is(phone.take(), '');
   });
 
-  it('is given up by a phone that has learned its outside address since and writes that into Via', () => {
+  it("matches a CANCEL whose Via has changed to the phone's public address", () => {
     const { bench, phone, call } = stage();
     call.invite();
     phone.take();
@@ -139,7 +139,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.take(), '481 CANCEL');
   });
 
-  it('tells a CANCEL before any answer without a dialog (facts 2.6)', () => {
+  it('delivers a CANCEL before any response without a dialog ID (facts 2.6)', () => {
     const { app, phone, call } = stage();
     call.invite();
     call.cancel();
@@ -148,7 +148,7 @@ spec('a call that comes in', (it) => {
     assert.is(app.last('CANCEL').transactionId, app.last('INVITE').transactionId);
   });
 
-  it('is not told twice when its INVITE comes twice', () => {
+  it('does not deliver a retransmitted INVITE', () => {
     const { app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 180);
@@ -158,7 +158,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.take(), '100 INVITE, 180 INVITE, 180 INVITE, 180 INVITE');
   });
 
-  it('is refused with 482 when it comes on two ways (RFC 3261 8.2.2.2)', () => {
+  it('rejects a merged request with 482 (RFC 3261 8.2.2.2)', () => {
     const { app, phone, call } = stage();
     call.invite();
     call.request('INVITE', { cseq: 1, body: SDP });
@@ -166,7 +166,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.take(), '100 INVITE, 482 INVITE');
   });
 
-  it('is refused with 420 when it requires what nobody knows (RFC 3261 8.2.2.3)', () => {
+  it('rejects an unknown required extension with 420 (RFC 3261 8.2.2.3)', () => {
     const { app, phone, call } = stage();
     call.invite({ headers: { Require: '100rel, time-travel' } });
     assert.is(app.take(), '');
@@ -174,7 +174,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.last('420 INVITE').header('Unsupported'), 'time-travel');
   });
 
-  it('gets 503 when no application wants calls', () => {
+  it('is rejected with 503 if no application routes INVITE', () => {
     const bench = new EngineBench();
     bench.application({ routes: ['options'] });
     const phone = bench.phone('alice', 50);
@@ -182,7 +182,7 @@ spec('a call that comes in', (it) => {
     assert.ok(phone.take().endsWith('503 INVITE'));
   });
 
-  it('is redirected (RFC 3665 3.6 at the redirecting side)', () => {
+  it('can be redirected (RFC 3665 3.6, redirecting side)', () => {
     const { app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 302, { Contact: '<sip:other@10.77.1.60>' });
@@ -190,7 +190,7 @@ spec('a call that comes in', (it) => {
     assert.is(phone.last('302 INVITE').header('Contact'), '<sip:other@10.77.1.60>');
   });
 
-  it('holds the session in progress before it answers (RFC 3665 3.3: early media)', () => {
+  it('sends 183 with SDP before answering (RFC 3665 3.3: early media)', () => {
     const { app, phone, call } = stage();
     call.invite();
     app.answer('INVITE', 183, {}, SDP);
@@ -202,22 +202,22 @@ spec('a call that comes in', (it) => {
   });
 });
 
-spec('a call that is up', (it) => {
-  it('is changed by the peer: 100 at once, the answer by the application, the ACK under a fresh name', () => {
+spec('established incoming call', (it) => {
+  it('sends 100 to a re-INVITE, lets the application answer, and gives the ACK a new transaction ID', () => {
     const { app, phone, call, dialogId } = answered();
     call.request('INVITE', { body: SDP });
     assert.is(phone.take(), '100 INVITE');
-    const told = app.last('INVITE');
-    assert.is(told.dialogId, dialogId);
+    const received = app.last('INVITE');
+    assert.is(received.dialogId, dialogId);
     app.answer('INVITE', 200, {}, SDP);
     assert.is(phone.take(), '200 INVITE');
     call.ack(phone.last('200 INVITE'));
     assert.is(app.take(), 'INVITE, sent 200 INVITE, ACK');
-    assert.is.not(app.last('ACK').transactionId, told.transactionId);
+    assert.is.not(app.last('ACK').transactionId, received.transactionId);
     assert.is(app.last('ACK').dialogId, dialogId);
   });
 
-  it('goes on when the peer cannot have its change', () => {
+  it('stays up when the application rejects a re-INVITE', () => {
     const { app, phone, call, dialogId } = answered();
     call.request('INVITE', { body: SDP });
     app.answer('INVITE', 488);
@@ -239,7 +239,7 @@ spec('a call that is up', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('refuses a request whose CSeq is lower than the last with 500 (RFC 3261 12.2.2)', () => {
+  it('rejects a request whose CSeq is lower than the last with 500 (RFC 3261 12.2.2)', () => {
     const { app, phone, call } = answered();
     call.request('INFO', { cseq: 10 });
     app.answer('INFO', 200);
@@ -248,14 +248,14 @@ spec('a call that is up', (it) => {
     assert.is(app.take(), 'INFO, sent 200 INFO');
   });
 
-  it('accepts a CSeq that jumps (RFC 3261 12.2.2)', () => {
+  it('accepts a gap in CSeq (RFC 3261 12.2.2)', () => {
     const { app, phone, call } = answered();
     call.request('INFO', { cseq: 5000 });
     app.answer('INFO', 200);
     assert.is(phone.take(), '200 INFO');
   });
 
-  it('answers a BYE in a dialog that nobody knows with 481', () => {
+  it('answers BYE, UPDATE, PRACK and REFER in an unknown dialog with 481', () => {
     const { app, phone } = stage();
     const call = phone.call();
     call.remoteTag = 'a-unknown';
@@ -267,7 +267,7 @@ spec('a call that is up', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('answers an OPTIONS there with 481 as well, though an application answers those of carriers (12.2.2)', () => {
+  it('answers OPTIONS in an unknown dialog with 481 even if an application routes OPTIONS (12.2.2)', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['invite', 'options'] });
     const phone = bench.phone('alice', 50);
@@ -278,7 +278,7 @@ spec('a call that is up', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('tells a phone whose subscription nobody knows so, upon which it subscribes anew (RFC 6665 4.1.2.2)', () => {
+  it('answers SUBSCRIBE in an unknown dialog with 481, so that the phone resubscribes (RFC 6665 4.1.2.2)', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['subscribe'] });
     const phone = bench.phone('alice', 50);
@@ -289,7 +289,7 @@ spec('a call that is up', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('gives INFO and its like in an unknown dialog to an application, as drachtio-server does (facts 0.2)', () => {
+  it('delivers INFO in an unknown dialog to an application, as drachtio-server does (facts 0.2)', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['info'] });
     const phone = bench.phone('alice', 50);
@@ -302,7 +302,7 @@ spec('a call that is up', (it) => {
     assert.is(phone.take(), '481 INFO');
   });
 
-  it('passes a REFER on, and the NOTIFY back (RFC 3515)', () => {
+  it("delivers a REFER and sends the application's NOTIFY (RFC 3515)", () => {
     const { app, phone, call, dialogId } = answered();
     call.request('REFER', { headers: { 'Refer-To': '<sip:bob@10.77.1.60>' } });
     app.answer('REFER', 202);
@@ -316,12 +316,12 @@ spec('a call that is up', (it) => {
     assert.is(phone.take(), '202 REFER, NOTIFY');
     call.respond(phone.last('NOTIFY'), 200);
     assert.is(app.take(), 'REFER, sent 202 REFER, sent NOTIFY, 200 NOTIFY');
-    // The subscription has ended, the call has not.
+    // The subscription has ended, but the call continues.
     call.request('INFO');
     assert.is(app.take(), 'INFO');
   });
 
-  it('takes an offer in the ACK when the INVITE had none (late offer)', () => {
+  it('delivers the SDP in the ACK if the INVITE had no offer (delayed offer)', () => {
     const { app, phone, call } = stage();
     call.invite({ body: '' });
     app.answer('INVITE', 200, {}, SDP);
@@ -330,7 +330,7 @@ spec('a call that is up', (it) => {
     assert.is(app.last('ACK').transactionId, app.last('INVITE').transactionId);
   });
 
-  it('knows a registration: REGISTER goes to the application and back', () => {
+  it('stores a binding when the application accepts a REGISTER', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['register'] });
     const phone = bench.phone('alice', 50);
@@ -341,8 +341,8 @@ spec('a call that is up', (it) => {
   });
 });
 
-spec('a subscription that comes in', (it) => {
-  it('is a dialog from its 2xx to the last NOTIFY (RFC 6665 4.4.1)', () => {
+spec('incoming subscription', (it) => {
+  it('keeps a dialog from the 2xx until the terminating NOTIFY (RFC 6665 4.4.1)', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['subscribe'] });
     const phone = bench.phone('alice', 50);
@@ -359,7 +359,7 @@ spec('a subscription that comes in', (it) => {
     assert.equal(bench.engine.counts().dialogs, { uas: 0, uac: 0 });
   });
 
-  it('ends without a word when nobody renews it, some time after its end', async () => {
+  it('is removed silently 64 * T1 after it expires', async () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['subscribe'] });
     const phone = bench.phone('alice', 50);
@@ -371,14 +371,14 @@ spec('a subscription that comes in', (it) => {
     call.request('SUBSCRIBE', { headers: { Event: 'presence', Expires: '60' } });
     app.answer('SUBSCRIBE', 200);
     phone.take();
-    await bench.advance(60_000 + GIVE_UP_MS - 100);
+    await bench.advance(60_000 + TRANSACTION_TIMEOUT_MS - 100);
     assert.is(bench.engine.counts().dialogs.uas, 1);
     await bench.advance(200);
     assert.is(bench.engine.counts().dialogs.uas, 0);
     assert.is(phone.take(), '');
   });
 
-  it('may be a REFER: how it went is told in its dialog (RFC 3515 2.4.4)', () => {
+  it('creates a dialog for the NOTIFY of an out-of-dialog REFER (RFC 3515 2.4.4)', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['refer'] });
     const phone = bench.phone('alice', 50);
@@ -397,7 +397,7 @@ spec('a subscription that comes in', (it) => {
     assert.is(bench.engine.counts().dialogs.uas, 0);
   });
 
-  it('takes no room from calls, nor a call from subscriptions', () => {
+  it('counts towards a separate limit from calls', () => {
     const bench = new EngineBench({ settings: { dialogsMax: 1 } });
     const app = bench.application({ routes: ['invite', 'subscribe'] });
     const phone = bench.phone('alice', 50);

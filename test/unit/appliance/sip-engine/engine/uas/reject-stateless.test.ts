@@ -1,4 +1,4 @@
-import { refuseStateless } from '../../../../../../appliance/sip-engine/engine/uas/reject-stateless.js';
+import { rejectStateless } from '../../../../../../appliance/sip-engine/engine/uas/reject-stateless.js';
 import { parseSipMessage } from '../../../../../../appliance/sip-engine/message/parse-sip-message.js';
 import type { SipFlow } from '../../../../../../appliance/sip-engine/transport/sip-flow.js';
 import { assert, spec } from '../../../../../support/spec.js';
@@ -23,12 +23,12 @@ const GOOD = [
 function refuse(lines: readonly string[]) {
   const read = parseSipMessage(Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'));
   if (read.kind !== 'message') throw new Error(read.kind);
-  const refusal = refuseStateless(read.message, FLOW, { status: 400, reason: 'Bad Via', toTag: 't' });
+  const refusal = rejectStateless(read.message, FLOW, { status: 400, reason: 'Bad Via', toTag: 't' });
   return { lines: refusal.bytes.toString('latin1').split('\r\n'), flow: refusal.flow };
 }
 
-spec('an answer without a transaction', (it) => {
-  it('says where the request came from, and goes to the port its Via names', () => {
+spec('stateless response', (it) => {
+  it('adds received to the Via and is sent to the Via port', () => {
     const { lines, flow } = refuse(GOOD);
     assert.is(lines[0], 'SIP/2.0 400 Bad Via');
     assert.is(lines[1], 'Via: SIP/2.0/UDP phone.example;branch=z9hG4bK1;received=192.0.2.9');
@@ -36,13 +36,13 @@ spec('an answer without a transaction', (it) => {
     assert.equal([flow.remoteAddress, flow.remotePort], ['192.0.2.9', 5060]);
   });
 
-  it('to a Via that nobody can read has it as it came, and goes back to the sender', () => {
+  it('copies an unparsable Via unchanged and is sent to the source address', () => {
     const { lines, flow } = refuse(GOOD.with(1, 'Via: SIP/2.0/UDP phone.example;=,;,,'));
     assert.is(lines[1], 'Via: SIP/2.0/UDP phone.example;=,;,,');
     assert.is(flow, FLOW);
   });
 
-  it('has no To where the request has none, and no tag where it cannot be read', () => {
+  it('omits a missing To and adds no tag to an unparsable one', () => {
     const without = refuse(GOOD.filter((line) => !line.startsWith('To')));
     assert.not.ok(without.lines.some((line) => line.startsWith('To')));
     const { lines } = refuse(GOOD.with(3, 'To: "a <sip:a@192.0.2.1>'));

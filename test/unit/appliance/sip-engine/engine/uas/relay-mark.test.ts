@@ -25,20 +25,20 @@ function request(uri: string, more: readonly string[] = [], callId = 'call-1'): 
 const { name, value } = mark.make(request('sip:120@10.77.0.11'), URI, ORIGIN);
 const line = `${name}: ${value}`;
 
-spec('the mark of a request that the partner gets', (it) => {
-  it('says where it came from', () => {
+spec('RelayMark', (it) => {
+  it('carries the origin of the relayed request', () => {
     assert.equal(mark.findOrigin(request(URI, [line])), ORIGIN);
   });
 
-  it('is worth nothing in another call, for another number, with another origin or another key', () => {
+  it('is invalid for another call, number, origin or key', () => {
     assert.is(mark.findOrigin(request(URI, [line], 'call-2')), undefined);
     assert.is(mark.findOrigin(request('sip:0190@10.77.0.12:5060', [line])), undefined);
     assert.is(mark.findOrigin(request(URI, [line.replace('::5', '::6')])), undefined);
-    const stranger = new RelayMark(new ProxyKey(Buffer.alloc(16, 2)));
-    assert.is(stranger.findOrigin(request(URI, [line])), undefined);
+    const otherKey = new RelayMark(new ProxyKey(Buffer.alloc(16, 2)));
+    assert.is(otherKey.findOrigin(request(URI, [line])), undefined);
   });
 
-  it('is not there, or is rubbish, in the requests of everybody else', () => {
+  it('yields no origin if the header is missing or malformed', () => {
     for (const text of ['', 'x', '   ', 'udp 10.77.0.20 5060', 'udp 10.77.0.20 5060 é'])
       assert.is(mark.findOrigin(request(URI, [`${name}: ${text}`])), undefined);
     assert.is(mark.findOrigin(request(URI)), undefined);

@@ -1,4 +1,4 @@
-/** Reliable provisional responses by themselves (RFC 3262 3). */
+/** Tests `ReliableProvisionals` in isolation (RFC 3262 3). */
 import { FakeClock } from '../../../../../../cluster/base/clock.js';
 import { ReliableProvisionals } from '../../../../../../appliance/sip-engine/engine/uas/reliable-provisionals.js';
 import { TimerWheel } from '../../../../../../appliance/sip-engine/transaction/timer-wheel.js';
@@ -37,7 +37,7 @@ function provisionals() {
 }
 
 spec('reliable provisional responses', (it) => {
-  it('go one at a time, numbered without a gap', () => {
+  it('sends one at a time with consecutive RSeq numbers', () => {
     const { log, provide, prack } = provisionals();
     for (const name of ['a', 'b', 'c']) provide(name);
     assert.equal(log, ['0 a 10']);
@@ -46,7 +46,7 @@ spec('reliable provisional responses', (it) => {
     assert.equal(log, ['0 a 10', '0 b 11', '0 c 12']);
   });
 
-  it('are acknowledged by RSeq, CSeq and method together, once', () => {
+  it('accepts a PRACK once, and only if RSeq, CSeq and method all match', () => {
     const { provide, prack } = provisionals();
     assert.is(prack(10), false);
     provide('a');
@@ -54,7 +54,7 @@ spec('reliable provisional responses', (it) => {
     assert.equal([prack(10), prack(10)], [true, false]);
   });
 
-  it('are repeated at T1, doubling, and given up after 64 * T1', async () => {
+  it('retransmits from T1, doubling, and gives up after 64 * T1', async () => {
     const { clock, log, provide } = provisionals();
     provide('a');
     await clock.advance(100_000);
@@ -63,7 +63,7 @@ spec('reliable provisional responses', (it) => {
     assert.is(clock.pendingTimers, 0);
   });
 
-  it('hold a 2xx back only while a description, or another response, waits', () => {
+  it('holds a 2xx only while SDP is unacknowledged or another response is queued', () => {
     const without = provisionals();
     without.provide('a');
     assert.is(without.reliable.holdsSuccess, false);
@@ -80,7 +80,7 @@ spec('reliable provisional responses', (it) => {
     assert.equal(log, ['0 a 10', '2xx']);
   });
 
-  it('let what waits run in its order', () => {
+  it('sends queued responses in order', () => {
     const { log, provide, prack, reliable } = provisionals();
     provide('a', true);
     provide('b', true);
@@ -93,7 +93,7 @@ spec('reliable provisional responses', (it) => {
     assert.equal(log, ['0 a 10', '0 b 11', '2xx']);
   });
 
-  it('that were stopped are silent, but a late PRACK is still right', async () => {
+  it('sends nothing after stop() but still accepts a late PRACK', async () => {
     const { clock, log, provide, prack, reliable } = provisionals();
     provide('a');
     provide('b');

@@ -1,31 +1,39 @@
 import { en } from '../../../../../../web-admin/ui/texts-en.js';
 import { zh, type TextKey } from '../../../../../../web-admin/ui/texts-zh.js';
-import { tellAudit } from '../../../../../../web-admin/features/accounts/model/describe-audit.js';
-import { speakIn } from '../../../../../support/panel/speak-in.js';
+import { describeAudit } from '../../../../../../web-admin/features/accounts/model/describe-audit.js';
+import { createTranslator } from '../../../../../support/panel/create-translator.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const [ZH, EN] = [speakIn(zh, { reception: '总机' }), speakIn(en, {})];
+const [ZH, EN] = [createTranslator(zh, { reception: '总机' }), createTranslator(en, {})];
 
-spec('an entry of the audit tells', (it) => {
-  it('which right was given, and what was there before', () => {
-    const detail = { roles: 'supervisor auditor', rolesBefore: 'callTaker', departments: 'reception' };
-    assert.equal(tellAudit(detail, ZH), ['角色：坐席人员 → 坐席主管, 审计员', '科室：总机']);
+spec('audit entry description', (it) => {
+  it('shows the new roles and departments with their previous values', () => {
+    const detail = { roles: 'supervisor auditor', rolesBefore: 'agent', departments: 'reception' };
+    assert.equal(describeAudit(detail, ZH), ['角色：坐席人员 → 坐席主管, 审计员', '科室：总机']);
     const closed = { state: 'disabled', stateBefore: 'enabled', departments: '', departmentsBefore: 'x y' };
-    assert.equal(tellAudit(closed, EN), ['departments: x, y → none', 'Disabled']);
+    assert.equal(describeAudit(closed, EN), ['departments: x, y → none', 'Disabled']);
   });
 
-  it('what two persons have decided on, and why', () => {
-    const detail = { kind: 'endIsland', subject: 'a', sentence: 's', reason: 'a fire', requestedBy: 'Li Na' };
-    const [sentence = '', ...others] = tellAudit(detail, EN);
+  it('shows the subject, reason and requester of an approval', () => {
+    const detail = {
+      kind: 'endIsolation',
+      subject: 'a',
+      sentence: 's',
+      reason: 'a fire',
+      requestedBy: 'Li Na',
+    };
+    const [sentence = '', ...others] = describeAudit(detail, EN);
     assert.match(sentence, /^Node a may do everything/);
     assert.equal(others, ['reason: a fire', 'asked for by Li Na']);
-    assert.equal(tellAudit({ kind: 'ofLater', sentence: 'as it was written' }, EN), ['as it was written']);
+    assert.equal(describeAudit({ kind: 'ofLater', sentence: 'as it was written' }, EN), [
+      'as it was written',
+    ]);
   });
 
-  it('by what somebody has logged in, and nothing that it does not know', () => {
-    assert.equal(tellAudit({ factor: 'totp', colour: 'red' }, EN), ['authenticator']);
+  it('shows the login factor and move results, and omits unknown details', () => {
+    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['authenticator']);
     const texts: Readonly<Record<TextKey, string>> = en;
     const kept = { from: 'a', to: 'b', kept: '3', lost: '0', tookMs: '80' };
-    assert.equal(tellAudit(kept, speakIn(texts, {})), ['a → b: 3 calls went on, 0 lost, 80 ms']);
+    assert.equal(describeAudit(kept, createTranslator(texts, {})), ['a → b: 3 calls went on, 0 lost, 80 ms']);
   });
 });

@@ -1,25 +1,35 @@
 import { en } from '../../../../../../web-admin/ui/texts-en.js';
 import {
-  tellTrial,
-  type Trial,
+  describeDryRun,
+  type DryRunSummary,
 } from '../../../../../../web-admin/features/routing/model/describe-dry-run.js';
-import { speakIn } from '../../../../../support/panel/speak-in.js';
+import { createTranslator } from '../../../../../support/panel/create-translator.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const DONE: Trial = { version: 4, state: 'done', calls: 900, emergenciesLost: 0, triggers: undefined };
+const DONE: DryRunSummary = {
+  version: 4,
+  state: 'done',
+  calls: 900,
+  emergenciesLost: 0,
+  triggers: undefined,
+};
 
-spec('whoever activates other rules', (it) => {
-  const tell = (trial: Trial | undefined): string => tellTrial(trial, 4, speakIn(en, {}));
+spec('dry-run summary before activation', (it) => {
+  const describe = (trial: DryRunSummary | undefined): string =>
+    describeDryRun(trial, 4, createTranslator(en, {}));
 
-  it('is told how many emergencies they would have lost, by numbers and by words', () => {
-    assert.match(tell({ ...DONE, emergenciesLost: 2, triggers: { emergenciesLost: 1 } }), /900 .* 3 /);
-    assert.match(tell(DONE), /900 .*no emergency/);
+  it('counts the emergencies that would lose priority, by number and by trigger', () => {
+    assert.match(describe({ ...DONE, emergenciesLost: 2, triggers: { emergenciesLost: 1 } }), /900 .* 3 /);
+    assert.match(describe(DONE), /900 .*no emergency/);
   });
 
-  it('is told when nobody has tried this very version to the end', () => {
-    const untried = tell(undefined);
+  it('warns when no dry run of this version has completed', () => {
+    const untried = describe(undefined);
     assert.match(untried, /Nobody has tried/);
-    assert.equal([tell({ ...DONE, version: 3 }), tell({ ...DONE, state: 'failed' })], [untried, untried]);
-    assert.match(tell({ ...DONE, state: 'running' }), /still/);
+    assert.equal(
+      [describe({ ...DONE, version: 3 }), describe({ ...DONE, state: 'failed' })],
+      [untried, untried],
+    );
+    assert.match(describe({ ...DONE, state: 'running' }), /still/);
   });
 });

@@ -17,8 +17,8 @@ import { assert, spec } from '../../../../../support/spec.js';
 
 const { routing } = parseExampleCalls(parseSite(exampleSite()));
 
-spec('rules that somebody changes row by row', (it) => {
-  it('are put in their place, added behind the others, and removed; what was there is as before', () => {
+spec('routing row edits', (it) => {
+  it('replace, append and remove rows without changing the original', () => {
     const [first, second] = routing.numbers;
     const row = { ...first, priority: 5 };
     assert.equal(putRow(routing, 'numbers', 0, row).numbers.slice(0, 2), [row, second]);
@@ -27,13 +27,13 @@ spec('rules that somebody changes row by row', (it) => {
     assert.is(routing.numbers[0], first);
   });
 
-  it('have a name that no other has', () => {
+  it('generate a unique row ID', () => {
     const row = { id: 'number-1', number: '+861065120000', departmentId: 'reception' };
     assert.is(nextId(routing, 'numbers'), 'number-1');
     assert.is(nextId(putRow(routing, 'numbers', undefined, row), 'numbers'), 'number-2');
   });
 
-  it('are told apart by whether the emergency numbers are others', () => {
+  it('detect whether the set of emergency numbers changes', () => {
     const row = { id: 'new', number: '+861065129999', departmentId: 'emergency' };
     const plain = putRow(routing, 'numbers', undefined, { ...row, isEmergency: false });
     const urgent = putRow(routing, 'numbers', undefined, { ...row, isEmergency: true });
@@ -42,7 +42,7 @@ spec('rules that somebody changes row by row', (it) => {
     assert.equal(changes, [false, true, false]);
   });
 
-  it('are told what is wrong with them, each at its field', () => {
+  it('map validation problems to their row and field', () => {
     const problems = [
       { path: 'words[2].action.departmentId', fix: 'Name another.' },
       { path: 'numbers', fix: 'Mark one.' },
@@ -54,7 +54,7 @@ spec('rules that somebody changes row by row', (it) => {
     assert.equal(findRowProblems(problems, 'numbers'), []);
   });
 
-  it('stay wrong when others are put right, also when they have moved up', () => {
+  it('keep the problems of other rows, and renumber them after a removal', () => {
     const problems = ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers'].map((path) => ({
       path,
       fix: '',
@@ -66,7 +66,7 @@ spec('rules that somebody changes row by row', (it) => {
     assert.equal(pathsAfter(9, true), ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers']);
   });
 
-  it('get what the schema fills in for fields that were cleared, and lose what does not belong to them', () => {
+  it('apply schema defaults to cleared fields and drop fields that do not apply', () => {
     const row = { id: 'k', key: '3', departmentId: null, action: { kind: 'department', priority: null } };
     const action = { kind: 'department', priority: 0, skills: [] };
     assert.equal(completeRow('keys', row), { id: 'k', key: '3', action });
@@ -75,8 +75,8 @@ spec('rules that somebody changes row by row', (it) => {
   });
 });
 
-spec('a document that somebody pastes', (it) => {
-  it('is taken with what it leaves out, or not at all', () => {
+spec('pasted routing JSON', (it) => {
+  it('is completed with defaults, or rejected if malformed', () => {
     const short = { departments: [{ id: 'er', hours: { weekly: [] } }], numbers: [{ number: '120' }] };
     const read = readRouting(short);
     assert.equal(read?.numbers[0]?.skills, []);
@@ -88,8 +88,8 @@ spec('a document that somebody pastes', (it) => {
   });
 });
 
-spec('hours of a day', (it) => {
-  it('are read as people type them, also with Chinese marks', () => {
+spec('opening hours text', (it) => {
+  it('is parsed in common formats, including Chinese punctuation', () => {
     const times = [
       { from: '08:00', to: '12:00' },
       { from: '14:00', to: '24:00' },
@@ -100,7 +100,7 @@ spec('hours of a day', (it) => {
     assert.equal(readTimes(' '), []);
   });
 
-  it('are none when they end before they begin, or are no time', () => {
+  it('is rejected if a range is reversed or malformed', () => {
     for (const text of ['12:00-08:00', '8:00-12:00', '08:00', '08:00-25:00', 'closed'])
       assert.is(readTimes(text), undefined, text);
   });

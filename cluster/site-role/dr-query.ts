@@ -1,0 +1,102 @@
+/**
+ * The query by which a node asks the DR site whether it serves the hospital. Each query is one connection that returns
+ * one line of JSON. Both sides need the site key.
+ */
+import { createHmac } from 'node:crypto';
+import { connect, createServer, type ConnectionOptions } from 'node:tls';
+import type { Clock } from '../base/clock.js';
+import type { Log } from '../base/log.js';
+import { LINK_TLS } from '../node-link/node-link.js';
+import type { DrRole } from './decide-site-role.js';
+
+export interface DrQueryOptions {
+  readonly own: { readonly id: string; readonly address: string };
+  readonly port: number;
+  /** The site secret. The key for these connections is derived from it. */
+  readonly siteKey: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const QUERY_TIMEOUT_MS = 1000;
+const LISTEN_RETRY_MS = 1000;
+const LENGTH_MAX = 200;
+
+function keyOf(siteKey: string): Buffer {
+  return createHmac('sha256', siteKey).update('wardline standing').digest();
+}
+
+function readAnswer(text: string): DrRole | undefined {
+  try {
+    const { standing } = JSON.parse(text) as { readonly standing?: unknown };
+    return standing === 'waiting' || standing === 'serving' ? standing : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Starts the query server on a DR node.
+ * @param standing Called for each query.
+ * @returns A function that stops the server.
+ */
+export function serveDrQueries(options: DrQueryOptions, standing: () => DrRole): () => void {
+  const { own, port, siteKey, clock, log } = options;
+  const key = keyOf(siteKey);
+  const server = createServer({ ...LINK_TLS, pskCallback: () => key });
+  let isClosed = false;
+  server.on('secureConnection', (socket) => {
+    socket.on('error', () => socket.destroy());
+    socket.end(`${JSON.stringify({ standing: standing() })}\n`);
+  });
+  server.on('tlsClientError', (error) => {
+    log.debug({ err: error }, 'a question about the DR site was refused');
+  });
+  server.on('error', (error) => {
+    log.error({ err: error, port }, 'nodes cannot ask the DR site, it tries again');
+    void clock.sleep(LISTEN_RETRY_MS).then(() => {
+      if (!isClosed) server.listen(port, own.address);
+    });
+  });
+  server.listen(port, own.address);
+  return () => {
+    isClosed = true;
+    server.close();
+  };
+}
+
+/**
+ * Queries the role of the DR site.
+ * @param address The address of a DR node.
+ * @returns Undefined if no authenticated response arrives within a second.
+ */
+export function queryDrSite(
+  { own, port, siteKey, clock }: DrQueryOptions,
+  address: string,
+): Promise<DrRole | undefined> {
+  return new Promise((resolve) => {
+    let text = '';
+    // tls.connect passes localAddress to net.connect, but @types/node does not declare it.
+    const tlsOptions: ConnectionOptions & { localAddress: string } = {
+      ...LINK_TLS,
+      host: address,
+      port,
+      localAddress: own.address,
+      pskCallback: () => ({ psk: keyOf(siteKey), identity: own.id }),
+      // The pre-shared key authenticates the peer, so there is no certificate name to check.
+      checkServerIdentity: () => undefined,
+    };
+    const socket = connect(tlsOptions);
+    const end = (): void => {
+      timer.cancel();
+      socket.destroy();
+      resolve(readAnswer(text));
+    };
+    const timer = clock.schedule(QUERY_TIMEOUT_MS, end);
+    socket.setEncoding('utf8').on('data', (chunk: string) => {
+      text = (text + chunk).slice(0, LENGTH_MAX);
+    });
+    socket.on('end', end);
+    socket.on('error', end);
+  });
+}

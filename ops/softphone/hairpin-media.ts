@@ -1,0 +1,89 @@
+/**
+ * Media of a carrier that hairpins a call back to the appliance. The SDP and packets of each leg are passed to the
+ * other.
+ */
+import { createSocket } from 'node:dgram';
+import { UaMedia, type MediaOptions } from './ua-media.js';
+
+/** The audio direction that a simulated carrier fault drops: towards the caller or towards the callee. */
+export type BlockedDirection = 'none' | 'toCaller' | 'toCalled';
+
+class HairpinMedia extends UaMedia {
+  readonly #options: MediaOptions;
+  readonly #socket = createSocket('udp4');
+  #isOpen = false;
+  #other: HairpinMedia | undefined;
+  /** The SDP received on this leg. */
+  said = '';
+  isDeaf = false;
+
+  constructor(options: MediaOptions) {
+    super(options);
+    this.#options = options;
+    this.#socket.on('error', () => undefined);
+    this.#socket.on('message', (packet) => {
+      this.#other?.pass(packet);
+    });
+  }
+
+  passTo(other: HairpinMedia): void {
+    this.#other = other;
+  }
+
+  override async open(): Promise<void> {
+    await new Promise<void>((resolve) => {
+      this.#socket.bind(0, this.#options.address, resolve);
+    });
+    this.#isOpen = true;
+  }
+
+  close(): void {
+    if (this.#isOpen) this.#socket.close();
+    this.#isOpen = false;
+  }
+
+  override offer(): string {
+    return this.#write();
+  }
+
+  override answer(): string {
+    return this.#write();
+  }
+
+  override acceptOffer(sdp: string): boolean {
+    this.said = sdp;
+    return true;
+  }
+
+  override acceptAnswer(sdp: string): boolean {
+    return this.acceptOffer(sdp);
+  }
+
+  /** Returns the other leg's SDP with the local address and port substituted. */
+  #write(): string {
+    return (this.#other?.said ?? '')
+      .replace(/^c=IN IP4 .*$/gm, `c=IN IP4 ${this.#options.address}`)
+      .replace(/^m=audio \d+/gm, `m=audio ${String(this.#socket.address().port)}`)
+      .replace(/^a=rtcp:.*\r\n/gm, '');
+  }
+
+  pass(packet: Buffer): void {
+    const address = /^c=IN IP4 (\S+)/m.exec(this.said)?.[1];
+    const port = Number(/^m=audio (\d+) /m.exec(this.said)?.[1] ?? 0);
+    if (!this.#isOpen || this.isDeaf || address === undefined || port === 0) return;
+    this.#socket.send(packet, port, address, () => undefined);
+  }
+}
+
+/** Creates the connected media of the incoming leg and of the outgoing leg placed for it. */
+export function createHairpinMedia(
+  options: MediaOptions,
+  deafness: BlockedDirection,
+): readonly [HairpinMedia, HairpinMedia] {
+  const [inside, outside] = [new HairpinMedia(options), new HairpinMedia(options)];
+  inside.passTo(outside);
+  outside.passTo(inside);
+  inside.isDeaf = deafness === 'toCaller';
+  outside.isDeaf = deafness === 'toCalled';
+  return [inside, outside];
+}

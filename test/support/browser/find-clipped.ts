@@ -1,0 +1,60 @@
+/** Finds page content that is clipped and cannot be scrolled into view. */
+import type { Page } from 'playwright-core';
+
+interface Edges {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Shown {
+  readonly scrollWidth: number;
+  readonly clientWidth: number;
+  readonly clientHeight: number;
+  readonly innerText?: string;
+  readonly parentElement: Shown | null;
+  readonly getBoundingClientRect: () => Edges;
+}
+
+/**
+ * Resizes the viewport and lists what does not fit: the page itself if it scrolls horizontally, clipped buttons, and
+ * content below the bottom edge of the wall board, which cannot be scrolled.
+ */
+export async function findClipped(page: Page, width: number, height: number): Promise<readonly string[]> {
+  await page.setViewportSize({ width, height });
+  return page.evaluate(async () => {
+    const { document, getComputedStyle, requestAnimationFrame } = globalThis as unknown as {
+      readonly document: {
+        readonly documentElement: Shown;
+        readonly querySelectorAll: (of: string) => Iterable<Shown>;
+      };
+      readonly getComputedStyle: (of: Shown) => { readonly overflowX: string; readonly visibility: string };
+      readonly requestAnimationFrame: (draw: (atMs: number) => void) => void;
+    };
+    // Wait for the page to lay itself out at the new width.
+    for (let frames = 0; frames < 2; frames += 1) await new Promise(requestAnimationFrame);
+    const { documentElement: root } = document;
+    const isCutBy = (around: Shown | null, left: number, right: number): boolean => {
+      if (around === null || around === root) return left < -1 || right > root.clientWidth + 1;
+      const { overflowX } = getComputedStyle(around);
+      // A wide table has its own scroll bar, so its content is reachable.
+      if (overflowX === 'auto' || overflowX === 'scroll') return false;
+      const edge = around.getBoundingClientRect();
+      const isOver = overflowX !== 'visible' && (left < edge.left - 1 || right > edge.right + 1);
+      return isOver || isCutBy(around.parentElement, left, right);
+    };
+    const cut = [...document.querySelectorAll('button')].filter((button) => {
+      const { left, right } = button.getBoundingClientRect();
+      const isSeen = right > left && getComputedStyle(button).visibility === 'visible';
+      return isSeen && isCutBy(button.parentElement, left, right);
+    });
+    const below = [
+      ...document.querySelectorAll('.wall :is(h1, h2, h3, p, li, time, [role=alert], .ant-card)'),
+    ]
+      .filter((one) => one.getBoundingClientRect().bottom > root.clientHeight + 1)
+      .map(({ innerText = '' }) => `below the edge: ${innerText}`);
+    const isWide = root.scrollWidth > root.clientWidth + 1;
+    return [...(isWide ? ['the page'] : []), ...cut.map(({ innerText = '' }) => innerText), ...below];
+  });
+}

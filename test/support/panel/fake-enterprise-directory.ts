@@ -1,0 +1,26 @@
+/** An in-memory enterprise directory. A test can make it unavailable. */
+import { panelErrors } from '../../../web-admin/errors.js';
+import type { EnterpriseDirectoryPort, ExternalUser } from '../../../web-admin/auth/enterprise-port.js';
+import { DIRECTORY_GROUPS, DIRECTORY_USERS } from './directory-contract.js';
+
+export class FakeEnterpriseDirectory implements EnterpriseDirectoryPort {
+  isAway = false;
+  /** The user names that were looked up. */
+  readonly asked: string[] = [];
+  /** Member names, keyed by group. */
+  readonly members = new Map<string, readonly string[]>(
+    DIRECTORY_GROUPS.map(({ group, members }) => [group, members]),
+  );
+
+  async authenticateUser(name: string, password: string): Promise<ExternalUser | undefined> {
+    this.asked.push(name);
+    if (this.isAway) throw panelErrors.PANEL_DIRECTORY_AWAY();
+    const known = DIRECTORY_USERS.find((one) => one.name === name.toLowerCase() && one.password === password);
+    if (known === undefined) return undefined;
+    const { name: subject, displayName } = known;
+    const groups = [...this.members].flatMap(([group, members]) =>
+      members.includes(subject) ? [group] : [],
+    );
+    return { from: 'ldap', subject, name: subject, displayName, groups, hasSecondFactor: false };
+  }
+}

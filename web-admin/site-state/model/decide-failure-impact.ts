@@ -1,0 +1,80 @@
+/** Predicts what would happen if a node failed now, from the current site snapshot. Pure. */
+import type { SiteSnapshot, SnapshotNode } from '../site-snapshot.js';
+
+export interface FailureImpact {
+  readonly code:
+    | 'already'
+    | 'addresses'
+    | 'noAddress'
+    | 'callsMove'
+    | 'callsLost'
+    | 'callsSilent'
+    | 'callsUnanswered'
+    | 'noPartner'
+    | 'partnerBusy'
+    | 'partnerDraining'
+    | 'partnerIsolated'
+    | 'quorumKept'
+    | 'quorumLost';
+  readonly params: Readonly<Record<string, string | number>>;
+}
+
+function isInState({ daemons }: SnapshotNode, daemon: string, wanted: string): boolean {
+  return daemons.some(({ name, state }) => name === daemon && state === wanted);
+}
+
+/** Predicts the outcome for the calls that `partner` would take over. */
+function decideCalls(partner: SnapshotNode): FailureImpact['code'] {
+  if (!isInState(partner, 'redis-partner', 'up')) return 'callsLost';
+  if (isInState(partner, 'sip-engine', 'down')) return 'callsUnanswered';
+  return partner.isMediaReachable && !isInState(partner, 'rtpengine', 'down') ? 'callsMove' : 'callsSilent';
+}
+
+/** Lists the reasons why the partner would not serve all new calls. */
+function limitsOf({
+  nodeId,
+  isOverloaded,
+  isDraining,
+  isolatedSinceWallMs,
+}: SnapshotNode): readonly FailureImpact[] {
+  const limits = [
+    ...(isOverloaded ? (['partnerBusy'] as const) : []),
+    ...(isDraining ? (['partnerDraining'] as const) : []),
+    ...(isolatedSinceWallMs === null ? [] : (['partnerIsolated'] as const)),
+  ];
+  return limits.map((code) => ({ code, params: { node: nodeId.toUpperCase() } }));
+}
+
+/** Counts the voters that would remain. An unreachable voter counts as lost, to err on the side of warning. */
+function votersLeft(
+  node: SnapshotNode,
+  picture: SiteSnapshot,
+): { readonly left: number; readonly all: number } {
+  const all = picture.nodes.length;
+  const isVoting = (one: SnapshotNode): boolean => one.state === 'voter' || isInState(one, 'rqlited', 'up');
+  const left = picture.nodes.filter((one) => one.nodeId !== node.nodeId && isVoting(one)).length;
+  return { left, all };
+}
+
+function pairImpact(node: SnapshotNode, picture: SiteSnapshot): readonly FailureImpact[] {
+  const partner = picture.nodes.find(
+    ({ place, nodeId, role }) => place === node.place && nodeId !== node.nodeId && role === 'full',
+  );
+  const isPartnerUp = partner !== undefined && partner.state === 'fresh' && partner.isControlReachable;
+  const held = picture.addresses.filter(({ holder }) => holder === node.nodeId).map(({ address }) => address);
+  if (!isPartnerUp) return [{ code: 'noPartner', params: { count: node.calls } }];
+  const other = partner.nodeId.toUpperCase();
+  const addresses: FailureImpact =
+    held.length === 0
+      ? { code: 'noAddress', params: {} }
+      : { code: 'addresses', params: { addresses: held.join(', '), node: other } };
+  const calls: FailureImpact = { code: decideCalls(partner), params: { count: node.calls, node: other } };
+  return [addresses, calls, ...limitsOf(partner)];
+}
+
+export function decideFailureImpact(node: SnapshotNode, picture: SiteSnapshot): readonly FailureImpact[] {
+  if (node.state === 'silent') return [{ code: 'already', params: {} }];
+  const { left, all } = votersLeft(node, picture);
+  const quorum: FailureImpact = { code: left * 2 > all ? 'quorumKept' : 'quorumLost', params: { left, all } };
+  return [...(node.place === 'site' ? pairImpact(node, picture) : []), quorum];
+}
