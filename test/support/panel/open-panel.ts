@@ -146,7 +146,7 @@ function makeIdentity(
       },
     },
   });
-  const firstCode = { isRight: (given: string) => given === FIRST_CODE };
+  const firstCode = { matches: (given: string) => given === FIRST_CODE };
   return new Identity({
     node: nodeId,
     siteId: 'box',

@@ -5,7 +5,7 @@ import type { ProjectFiles } from '../project-files.js';
 import { select } from './tidy-check.js';
 
 const ENTRY_POINTS = [
-  /\.test\.ts$/,
+  /\.(test|story)\.ts$/,
   /\.(bench|soak)\.ts$/,
   /(^|[/-])main\.m?tsx?$/,
   /\.d\.m?ts$/,
