@@ -451,7 +451,7 @@ spec('the rest of the command line', (it) => {
   });
 
   it('is explained in docs/sip-engine.md, option by option and default by default', () => {
-    const document = readFileSync(join(projectRoot, 'docs/sip-engine.md'), 'utf8');
+    const document = readFileSync(join(projectRoot, 'docs/integrator/sip-engine.md'), 'utf8');
     for (const [, option] of ENGINE_HELP.matchAll(/^ {2}(--[a-z-]+)/gm))
       assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not there`);
     const { limits, timers } = parse(LEAST);
