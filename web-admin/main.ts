@@ -12,47 +12,47 @@ import { createIdSource } from '../cluster/base/ids.js';
 import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
-import { isIsland } from '../cluster/standing/standing-watch.js';
+import { isIsland } from '../cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '../cluster/store/batching-writer.js';
 import { FailoverStore } from '../cluster/store/failover-store.js';
 import { DiskJournalFiles } from '../cluster/store/journal-files.js';
 import { applyMigrations } from '../cluster/store/migrations.js';
 import { Outbox } from '../cluster/store/outbox.js';
-import { OutboxIdentity } from '../cluster/store/outbox-identity.js';
-import { planPanelStatements } from '../cluster/store/plan-panel-statements.js';
+import { OutboxIdentity } from '../cluster/store/identity/outbox-identity.js';
+import { planPanelStatements } from '../cluster/store/identity/plan-panel-statements.js';
 import { RefusedFile } from '../cluster/store/refused-file.js';
-import { RqliteCallRecords } from '../cluster/store/rqlite-call-records.js';
-import { RqliteConfigurationDocuments } from '../cluster/store/rqlite-configuration-documents.js';
+import { RqliteCallRecords } from '../cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteConfigurationDocuments } from '../cluster/store/config/rqlite-config-versions.js';
 import { RqliteClient } from '../cluster/store/rqlite-client.js';
-import { RqliteIdentity } from '../cluster/store/rqlite-identity.js';
-import { RqliteRecordUpkeep } from '../cluster/store/rqlite-record-upkeep.js';
-import { panelFiles } from '../firmware-config/panel-files.js';
-import { readDocuments, type Documents } from '../firmware-config/read-documents.js';
-import { standingFile } from '../firmware-config/standing-file.js';
-import { callRecordsTask } from '../ops/schedule/call-records-task.js';
+import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
+import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { panelFiles } from '../firmware-config/paths/panel-files.js';
+import { readDocuments, type Documents } from '../firmware-config/load/read-config.js';
+import { standingFile } from '../firmware-config/paths/site-role-file.js';
+import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
-import { whoRuns } from '../ops/schedule/who-runs.js';
-import { answersHealthz } from './answers-healthz.js';
+import { whoRuns } from '../ops/schedule/choose-runner.js';
+import { answersHealthz } from './http/answers-healthz.js';
 import { panelErrors } from './errors.js';
-import { FileStatusSource } from './file-status-source.js';
-import { CopyFile } from './identity/copy-file.js';
-import { FirstCode } from './identity/first-code.js';
-import { IdentityBook } from './identity/identity-book.js';
-import { Identity, type House } from './identity/identity.js';
-import { LdapDirectory } from './identity/ldap-directory.js';
-import { OidcSignIn } from './identity/oidc-sign-in.js';
-import { webAuthnPasskeys } from './identity/passkeys.js';
-import { argon2Passwords } from './identity/passwords.js';
-import { SessionTokens } from './identity/session-tokens.js';
-import { HttpsPeers } from './live/https-peers.js';
-import { LiveWatch } from './live/live-watch.js';
-import { openLocalOrders } from './live/local-orders.js';
-import { MachineWatch } from './live/machine-facts.js';
-import { openPanelKeys, PublicKeys, untilDone } from './panel-keys.js';
-import { PromptBook } from './prompts/prompt-book.js';
-import { PromptFolder } from './prompts/prompt-folder.js';
-import { RecordingFolder } from './prompts/recording-folder.js';
+import { FileStatusSource } from './site-state/file-status-source.js';
+import { CopyFile } from './auth/identity-cache-file.js';
+import { FirstCode } from './auth/first-code.js';
+import { IdentityBook } from './auth/identity-cache.js';
+import { Identity, type House } from './auth/identity.js';
+import { LdapDirectory } from './auth/ldap-directory.js';
+import { OidcSignIn } from './auth/oidc-sign-in.js';
+import { webAuthnPasskeys } from './auth/passkeys.js';
+import { argon2Passwords } from './auth/passwords.js';
+import { SessionTokens } from './auth/session-tokens.js';
+import { HttpsPeers } from './site-state/https-peers.js';
+import { LiveWatch } from './site-state/live-monitor.js';
+import { openLocalOrders } from './site-state/local-commands.js';
+import { MachineWatch } from './site-state/host-facts.js';
+import { openPanelKeys, PublicKeys, untilDone } from './auth/panel-keys.js';
+import { PromptBook } from './features/prompts/prompt-store.js';
+import { PromptFolder } from './features/prompts/prompt-folder.js';
+import { RecordingFolder } from './features/prompts/recording-folder.js';
 import { buildServer, type PanelOptions } from './server.js';
 
 /** A service address comes and goes: listening on every address means that it is answered from its first packet. */
@@ -83,7 +83,13 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
   const files = new DiskJournalFiles(`${panelFiles(node).folder}/journal`);
   const outbox = await Outbox.open({ files, clock, log });
   const writer = new BatchingWriter({
-    ...{ outbox, store, clock, rng, log, plan: planPanelStatements, gatherMs: GATHER_MS },
+    outbox,
+    store,
+    clock,
+    rng,
+    log,
+    plan: planPanelStatements,
+    gatherMs: GATHER_MS,
     migrate: async () => {
       await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_MS_MAX });
     },
@@ -143,7 +149,14 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
   );
   const firstCode = new FirstCode(firstCodeKey);
   const identity = new Identity({
-    ...{ node: own.id, siteId: site.siteId, book, store: accounts, tokens, firstCode, clock, rng },
+    node: own.id,
+    siteId: site.siteId,
+    book,
+    store: accounts,
+    tokens,
+    firstCode,
+    clock,
+    rng,
     journal: new OutboxIdentity(await openJournal(parts, store)),
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
@@ -170,14 +183,18 @@ function openPrompts(
     builtIn: new PromptFolder(`${node.paths.wardline}/artefacts/prompts`),
     folder: new RecordingFolder(panelFiles(node)),
     documents: new RqliteConfigurationDocuments({ store, clock, deadlineMs: STORE_MS_MAX }),
-    ...{ fetch, clock, log: log.child({ part: 'prompts' }) },
+    fetch,
+    clock,
+    log: log.child({ part: 'prompts' }),
   });
 }
 
 function openMachine({ site, node, own, clock }: Parts): MachineWatch {
   const { panel, sipTls } = site.ports;
   return new MachineWatch({
-    ...{ dataFolder: node.paths.data, address: own.address, clock },
+    dataFolder: node.paths.data,
+    address: own.address,
+    clock,
     ports: { panel, phones: sipTls },
   });
 }
@@ -194,10 +211,14 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
   const { wardline } = node.paths;
   const about = JSON.parse(await readFile(`${wardline}/package.json`, 'utf8')) as { version: string };
   return {
-    ...{ node: own, homes },
+    node: own,
+    homes,
     ...(tls === undefined ? {} : { tls }),
     settings: {
-      ...{ siteId: site.siteId, layout: site.layout, node: own.id, version: about.version },
+      siteId: site.siteId,
+      layout: site.layout,
+      node: own.id,
+      version: about.version,
       ports: site.ports,
       advertIntervalMs: site.vrrp.advertIntervalMs,
       zone: site.timeZone,
@@ -224,7 +245,16 @@ async function main(): Promise<void> {
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
   const live = new LiveWatch({
-    ...{ site, node: own.id, orders, peers, status, book, prompts, machine, clock, log },
+    site,
+    node: own.id,
+    orders,
+    peers,
+    status,
+    book,
+    prompts,
+    machine,
+    clock,
+    log,
   });
   const records = new RqliteCallRecords({ store, deadlineMs: RECORDS_MS_MAX });
   const server = buildServer(

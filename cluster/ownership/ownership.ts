@@ -15,8 +15,8 @@ import {
   writeOwnershipFact,
   type OwnershipClaim,
   type OwnershipFact,
-} from './ownership-fact.js';
-import type { OwnershipFactsPort } from './ownership-facts-port.js';
+} from './ownership-record.js';
+import type { OwnershipFactsPort } from './ownership-records-port.js';
 import {
   DEAD_MS_MIN,
   decideClaim,
@@ -540,7 +540,8 @@ export class Ownership {
         const { clock, whyUnfit, isIsland } = this.#options;
         const unfit = whyUnfit();
         const own = {
-          ...{ beat: this.#beat, wallMs: clock.wallMs() },
+          beat: this.#beat,
+          wallMs: clock.wallMs(),
           ...(unfit === undefined ? {} : { unfit }),
           ...(isIsland() ? { isIsland: true as const } : {}),
         };

@@ -3,8 +3,8 @@
  * Each trial: call control of a dies, then stands still, then that of both nodes; a carrier calls a meanwhile.
  */
 import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital } from '../support/box/large-hospital.js';
 import { clock, findHolders, SERVICE_ADDRESSES, SITE_NODES, until } from '../support/box/test-box.js';
@@ -33,7 +33,10 @@ const TRIAL_MS_MAX = 60_000;
 export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(4, 1), async (box, _phones, trunk) => {
     await trunk.open({
-      ...{ agent: 'carrier', address: '10.77.0.20', port: 5060, rtpEvery: 0 },
+      agent: 'carrier',
+      address: '10.77.0.20',
+      port: 5060,
+      rtpEvery: 0,
       server: { address: SERVICE_ADDRESSES.a, port: 5060 },
     });
     for (let trial = 1; trial <= context.trials; trial += 1) {

@@ -1,5 +1,5 @@
 /** Routing rules that people change while the site runs. */
-import type { DryRunStatus } from '../../appliance/routing-dry-run.js';
+import type { DryRunStatus } from '../../appliance/call-control/config/routing-dry-run.js';
 import { CallLab, isOver, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
@@ -138,7 +138,8 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
       one.id === 'complaints' ? { ...one, hours: { weekly: [], exceptions: [] } } : one,
     );
     const { version } = await lab.ask<{ version: number }>('a', 'proposeRouting', {
-      ...{ document: { ...document, departments }, by: 'li' },
+      document: { ...document, departments },
+      by: 'li',
     });
     await lab.ask('a', 'activateRouting', { version, by: 'li' });
     await isRoutedBy(version);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/identity/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import { findEndpoint, findMisfits } from '../panel/find-misfits.js';
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';
@@ -24,7 +24,9 @@ export const HOST_NAME = 'wardline.hospital.example';
 async function trustSite(box: Box, address: string): Promise<string[]> {
   const read = [
     `openssl s_client -connect ${address}:8443 </dev/null 2>/dev/null`,
-    ...['openssl x509 -pubkey -noout', 'openssl pkey -pubin -outform der', 'openssl dgst -sha256 -binary'],
+    'openssl x509 -pubkey -noout',
+    'openssl pkey -pubin -outform der',
+    'openssl dgst -sha256 -binary',
   ].join(' | ');
   const digest = await box.runIn('his', ['sh', '-c', `${read} | base64`]);
   return [
@@ -230,7 +232,8 @@ export class PanelBrowser {
       return violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
         .map(({ id, impact, nodes }) => ({
-          ...{ id, impact },
+          id,
+          impact,
           targets: nodes.slice(0, 5).map(({ target }) => target.join(' ')),
         }));
     });

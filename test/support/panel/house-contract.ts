@@ -1,5 +1,5 @@
 /** What every directory of people keeps to: the real one, and the fake of unit tests. Both have the same people. */
-import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/identity/house-port.js';
+import type { HouseDirectoryPort, HousePerson } from '../../../web-admin/auth/enterprise-port.js';
 import { assert } from '../spec.js';
 
 export const HOUSE_PEOPLE = [
@@ -20,7 +20,11 @@ export const HOUSE_GROUPS = [
 
 export async function knowsItsPeople(directory: HouseDirectoryPort): Promise<void> {
   const person = (name: string, displayName: string, groups: readonly string[]): HousePerson => ({
-    ...{ from: 'ldap', subject: name, name, displayName, hasSecondFactor: false },
+    from: 'ldap',
+    subject: name,
+    name,
+    displayName,
+    hasSecondFactor: false,
     groups: groups.map(groupDn),
   });
   const liNa = person('li.na', '李娜', ['operations', 'system']);
