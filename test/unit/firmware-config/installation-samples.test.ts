@@ -11,7 +11,7 @@ import { makeHa1 } from '../../../firmware-config/telephony-secrets.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 
-const page = readFileSync(join(projectRoot, 'docs/installation.md'), 'utf8');
+const page = readFileSync(join(projectRoot, 'docs/administrator/installation.md'), 'utf8');
 const samples = [...page.matchAll(/```json\n([^]*?)```/g)].map(([, json = '']) => json);
 const [site = '', node = '', routing = '', telephony = ''] = samples;
 
