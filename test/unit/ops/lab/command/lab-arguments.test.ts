@@ -38,9 +38,10 @@ spec('a command to a box', (it) => {
   });
 
   it('stands in the README as it is typed', () => {
-    const readme = readFileSync(join(projectRoot, 'README.md'), 'utf8');
+    const pages = ['README.md', 'README.zh-CN.md', 'docs/developer/lab.md'];
+    const text = pages.map((page) => readFileSync(join(projectRoot, page), 'utf8')).join('\n');
     // What it does stands behind two spaces or more.
-    const commands = [...readme.matchAll(/^ {4}npm run lab -- (?!help)(.+?)(?: {2}.*)?$/gm)];
+    const commands = [...text.matchAll(/^npm run lab -- (?!help)(.+?)(?: {2}.*)?$/gm)];
     assert.ok(commands.length > 5);
     for (const [line, words = ''] of commands) assert.is(refusal(...words.split(' ')), 'accepted', line);
   });
