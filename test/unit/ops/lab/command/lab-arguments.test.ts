@@ -37,10 +37,11 @@ spec('lab command arguments', (it) => {
     assert.match(JSON.stringify(parseLabArguments(['wan', '--cut']).params), /"cut":true/);
   });
 
-  it('accepts every command shown in the README', () => {
-    const readme = readFileSync(join(projectRoot, 'README.md'), 'utf8');
+  it('accepts every command shown in the documentation', () => {
+    const pages = ['README.md', 'README.zh-CN.md', 'docs/developer/lab.md'];
+    const text = pages.map((page) => readFileSync(join(projectRoot, page), 'utf8')).join('\n');
     // The description follows after two or more spaces.
-    const commands = [...readme.matchAll(/^ {4}npm run lab -- (?!help)(.+?)(?: {2}.*)?$/gm)];
+    const commands = [...text.matchAll(/^npm run lab -- (?!help)(.+?)(?: {2}.*)?$/gm)];
     assert.ok(commands.length > 5);
     for (const [line, words = ''] of commands) assert.is(refusal(...words.split(' ')), 'accepted', line);
   });
