@@ -74,9 +74,9 @@ export function renderApiPage(nonce: string): string {
 <body>
 <main>
 <h1>Wardline API · 接口</h1>
-<p>Whoever changes something sends the header <code>x-wardline: 1</code>. Errors are
+<p>Requests that change data must include the header <code>x-wardline: 1</code>. Errors have the form
 <code>{"error": {"code", "message", "action", "retryable", "fields"}}</code>.
-The same for programs: <a href="/api/openapi.json">OpenAPI 3.1</a>.</p>
+Machine-readable specification: <a href="/api/openapi.json">OpenAPI 3.1</a>.</p>
 ${routes.join('\n')}
 </main>
 </body>

@@ -64,12 +64,12 @@ const $ = (id) => document.getElementById(id);
 const say = (id, text) => { $(id).textContent = text; };
 const clock = (iso) => iso ? new Date(iso).toLocaleString('zh-CN', { hour12: false }) : '—';
 const moods = { up: 'good', starting: 'soon', waiting: 'soon', stopping: 'soon', failed: 'bad' };
-const words = { up: '运行', starting: '启动中', waiting: '等待重启', stopping: '停止中', stopped: '已停止', failed: '失败' };
+const words = { up: '运行中', starting: '启动中', waiting: '等待重启', stopping: '停止中', stopped: '已停止', failed: '失败' };
 const titles = {
-  home: (s) => ['节点 ' + s.node.id + ' 正在服务', 'Node ' + s.node.id + ' is serving'],
-  away: (s) => ['节点 ' + s.node.id + ' 已接管节点 ' + s.home + ' 的地址', 'Node ' + s.node.id + ' has taken over the address of node ' + s.home],
-  direct: (s) => ['这是节点 ' + s.node.id, 'This is node ' + s.node.id + ' itself'],
-  unknown: (s) => ['节点 ' + s.node.id + ' 没有报告', 'Node ' + s.node.id + ' does not report'],
+  home: (s) => ['节点 ' + s.node.id + ' 运行中', 'Node ' + s.node.id + ' is active'],
+  away: (s) => ['节点 ' + s.node.id + ' 已接管节点 ' + s.home + ' 的虚拟IP', 'Node ' + s.node.id + ' has taken over the service address of node ' + s.home],
+  direct: (s) => ['已直连节点 ' + s.node.id, 'Connected directly to node ' + s.node.id],
+  unknown: (s) => ['节点 ' + s.node.id + ' 未上报状态', 'Node ' + s.node.id + ' is not reporting'],
 };
 function light(name, zh, en) { $('light').dataset.light = name; say('zh', zh); say('en', en); }
 function line(name, state, detail, mood) {
@@ -84,8 +84,8 @@ function line(name, state, detail, mood) {
 }
 function noReport(report) {
   return report.since
-    ? line('自 ' + clock(report.since) + ' 起没有报告', 'no report since then', '', 'bad')
-    : line('还没有报告', 'no report yet', '', 'soon');
+    ? line('自 ' + clock(report.since) + ' 起未上报状态', 'no status since then', '', 'bad')
+    : line('尚未上报状态', 'no status yet', '', 'soon');
 }
 function show(s) {
   const [zh, en] = titles[s.light](s);
@@ -109,7 +109,7 @@ async function refresh() {
     if (!answer.ok) throw new Error(String(answer.status));
     show(await answer.json());
   } catch {
-    light('unknown', '连接中断，正在重试', 'Connection lost, trying again');
+    light('unknown', '连接中断，正在重连', 'Connection lost, reconnecting');
   }
   setTimeout(refresh, 2000);
 }
@@ -122,11 +122,11 @@ const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E%3Ccircle cx='4' cy='4' r='3.5' fill='%232f9e77'/%3E%3C/svg%3E";
 
 const FACTS: readonly (readonly [id: string, zh: string, en: string])[] = [
-  ['node', '节点', 'node'],
-  ['address', '节点地址', 'address'],
-  ['service', '本节点的服务地址', 'service address'],
-  ['held', '正在承担', 'held now'],
-  ['time', '时间', 'time'],
+  ['node', '节点', 'Node'],
+  ['address', '节点地址', 'Node address'],
+  ['service', '归属虚拟IP', 'Service address'],
+  ['held', '当前虚拟IP', 'Active addresses'],
+  ['time', '时间', 'Time'],
 ];
 
 /**
@@ -152,8 +152,8 @@ export function renderPage(status: PanelStatus, nonce: string): string {
 <div role="status"><h1 id="zh">节点 ${escapeHtml(status.node.id)}</h1><div id="en" class="en" lang="en">Node ${escapeHtml(status.node.id)}</div></div></header>
 <p id="said"></p>
 <dl>${facts.join('')}</dl>
-<section><div>守护进程 <span class="en" lang="en">daemons</span></div><ul id="daemons"></ul></section>
-<noscript><p>本页需要 JavaScript；状态也可在 /api/status 查看。<br><span class="en" lang="en">This page needs JavaScript; the same is at /api/status.</span></p></noscript>
+<section><div>服务 <span class="en" lang="en">Services</span></div><ul id="daemons"></ul></section>
+<noscript><p>请启用 JavaScript，或访问 /api/status 查看状态。<br><span class="en" lang="en">Enable JavaScript, or get the status from /api/status.</span></p></noscript>
 </main>
 <script type="application/json" id="first">${embedJson(status)}</script>
 <script nonce="${nonce}">${SCRIPT}</script>

@@ -110,13 +110,13 @@ export function exampleTelephony(): unknown {
     notReadyReasons: [
       { code: '1', names: { zh: '休息', en: 'Break' } },
       { code: '2', names: { zh: '培训', en: 'Training' } },
-      { code: '3', names: { zh: '处理工单', en: 'Paperwork' } },
+      { code: '3', names: { zh: '处理工单', en: 'Ticket work' } },
     ],
     dispositions: [
-      { code: '1', names: { zh: '已解决', en: 'Settled' } },
-      { code: '2', names: { zh: '已预约', en: 'Appointment made' } },
-      { code: '3', names: { zh: '已转接', en: 'Passed on' } },
-      { code: '4', names: { zh: '需要回访', en: 'To be called back' } },
+      { code: '1', names: { zh: '已解决', en: 'Resolved' } },
+      { code: '2', names: { zh: '已预约', en: 'Appointment booked' } },
+      { code: '3', names: { zh: '已转接', en: 'Transferred' } },
+      { code: '4', names: { zh: '需要回访', en: 'Follow-up needed' } },
     ],
     queues: [
       { departmentId: 'emergency', strategy: 'ringAll', ringMs: 10_000, maxWaitMs: 600_000 },

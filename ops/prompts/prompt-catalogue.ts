@@ -19,49 +19,49 @@ export const VOICES = { zh: 'cmn-latn-pinyin', en: 'en-gb' } as const;
 export const PROMPTS: Readonly<Record<string, PromptText>> = {
   greeting: {
     zh: '您好，这里是医院服务中心，请稍候，正在为您转接。',
-    en: 'Welcome to the hospital. Please hold, we are connecting you.',
+    en: 'Thank you for calling. Please hold while we connect you.',
   },
   emergencyKey: {
     zh: '如果是急症，请按一。',
     en: 'If this is an emergency, press one.',
   },
-  position: { zh: '您前面排队的位置是第', en: 'Your place in the queue is number' },
+  position: { zh: '您前面排队的位置是第', en: 'Your position in the queue is' },
   callbackOffer: {
     zh: '如果不想继续等待，请按二，我们会按您的排队顺序给您回电。',
-    en: 'If you would rather not wait, press two. You keep your place, and we call you back.',
+    en: 'To request a callback without losing your place in the queue, press two.',
   },
   callback: {
     zh: '好的，您的位置已保留，轮到您时我们会拨打这个号码给您回电。',
-    en: 'Thank you. You keep your place. We will call you back at this number when it is your turn.',
+    en: 'Thank you. Your place is saved. We will call you back on this number when it is your turn.',
   },
   closed: {
     zh: '您好，该科室现在不在服务时间，请在工作时间再来电。急症请拨打急诊电话。',
-    en: 'This department is closed now. Please call again during its hours. In an emergency call the emergency number.',
+    en: 'This department is closed. Please call back during opening hours. In an emergency, dial the emergency number.',
   },
   maxWait: {
     zh: '很抱歉，目前所有坐席都在忙，请您稍后再拨。',
-    en: 'We are sorry, nobody has become free. Please call again later.',
+    en: 'Sorry, all of our agents are busy. Please call again later.',
   },
-  loginOk: { zh: '登录成功，已就绪。', en: 'You are logged in and ready.' },
-  loginWrong: { zh: '工号或密码错误。', en: 'The number or the PIN is wrong.' },
+  loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
+  loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },
   loginLocked: {
     zh: '密码错误次数过多，请稍后再试。',
-    en: 'There were too many wrong PINs. Please try again later.',
+    en: 'Too many failed login attempts. Please try again later.',
   },
-  loggedOut: { zh: '您已退出登录。', en: 'You are logged out.' },
-  readyOk: { zh: '已就绪。', en: 'You are ready.' },
-  notReadyOk: { zh: '已示忙。', en: 'You are not ready.' },
-  dispositionOk: { zh: '已记录。', en: 'It is noted.' },
-  notLoggedIn: { zh: '请先登录。', en: 'Please log in first.' },
+  loggedOut: { zh: '您已签出。', en: 'You are logged out.' },
+  readyOk: { zh: '已示闲。', en: 'Status: ready.' },
+  notReadyOk: { zh: '已示忙。', en: 'Status: not ready.' },
+  dispositionOk: { zh: '已记录。', en: 'Code saved.' },
+  notLoggedIn: { zh: '请先签入。', en: 'Please log in first.' },
   inCall: {
-    zh: '该坐席正在通话，请在通话结束后登录。',
-    en: 'This seat is in a call. Please log in after it.',
+    zh: '该分机正在通话，请在通话结束后签入。',
+    en: 'This extension is busy. Log in after the call.',
   },
-  unknownCode: { zh: '没有这个代码。', en: 'There is no such code.' },
-  nothingToNote: { zh: '没有需要记录的通话。', en: 'There is no call to note that for.' },
-  notNow: { zh: '系统暂时无法处理，请稍后再试。', en: 'This cannot be done right now. Please try again.' },
-  emergencyRaised: { zh: '已升级为急症。', en: 'The call is an emergency now.' },
-  noCall: { zh: '当前没有通话。', en: 'There is no call.' },
+  unknownCode: { zh: '没有这个代码。', en: 'That code is not valid.' },
+  nothingToNote: { zh: '没有需要记录的通话。', en: 'There is no call to wrap up.' },
+  notNow: { zh: '系统暂时无法处理，请稍后再试。', en: 'That is not available now. Please try again.' },
+  emergencyRaised: { zh: '已升级为急症。', en: 'Call escalated to emergency.' },
+  noCall: { zh: '当前没有通话。', en: 'No active call.' },
 };
 
 const UNITS = ['', '一', '二', '三', '四', '五', '六', '七', '八', '九'];
@@ -83,10 +83,10 @@ export function allPrompts(): Readonly<Record<string, PromptText>> {
     ] as const;
   });
   const waits = SPOKEN_MINUTES.map((minutes) => {
-    const [zh, en] = [chineseNumber(minutes), minutes === 1 ? 'a minute' : `${String(minutes)} minutes`];
+    const [zh, en] = [chineseNumber(minutes), minutes === 1 ? 'one minute' : `${String(minutes)} minutes`];
     return [
       `wait-${String(minutes)}`,
-      { zh: `预计还要等待约${zh === '二' ? '两' : zh}分钟。`, en: `It will take about ${en}.` },
+      { zh: `预计还要等待约${zh === '二' ? '两' : zh}分钟。`, en: `Your wait is about ${en}.` },
     ] as const;
   });
   return { ...PROMPTS, ...Object.fromEntries<PromptText>([...numbers, ...waits]) };

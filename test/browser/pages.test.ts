@@ -121,7 +121,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     const { page } = pages;
     await page.route('**/flow-chart-*.js', (route) => route.abort());
     await pages.goTo('overview');
-    await page.getByText('走势图', { exact: false }).waitFor();
+    await page.getByText('趋势图', { exact: false }).waitFor();
     assert.ok(await page.locator('.queue').first().isVisible());
     await page.unroute('**/flow-chart-*.js');
     await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: /重\s*试/ }).click()]);
@@ -173,13 +173,13 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     await pages.goTo('calls', { calls: [call] });
     await page.getByText('来电中断，回拨未接通').waitFor();
     await page.getByRole('button', { name: '13800138000' }).click();
-    await page.getByRole('button', { name: '由我处理' }).waitFor();
+    await page.getByRole('button', { name: '人工处理' }).waitFor();
     assert.is(await page.getByLabel('主诉').count(), 0);
   });
 
   it('let a call-taker log in at a phone where the last one has not logged out', async () => {
     await pages.goTo('seat', { seats: exampleSeats({ 8002: '1002' }) });
-    await pages.page.getByLabel('话机').click();
+    await pages.page.getByLabel('分机', { exact: true }).click();
     const offered = await pages.page.locator('.ant-select-item-option').allInnerTexts();
     assert.is(offered.length, 3);
     assert.match(offered[1] ?? '', /8002.*李娜/);
@@ -193,7 +193,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
       if (request.url().endsWith('/api/session/renew')) renewals += 1;
     });
     await pages.goTo('seat', { seats: exampleSeats({}) });
-    await page.getByText('您坐在哪部话机').waitFor();
+    await page.getByText('选择分机并签入').waitFor();
     await page.clock.fastForward(MINUTE_MS);
     assert.is(renewals, 0);
     await pages.show({ seats: exampleSeats({ 8001: '1001' }) });
@@ -212,7 +212,7 @@ spec('the pages at a desk', { deadlineMs: 60_000 }, (it, before) => {
     panel.answers.set('routingVersions', []);
     await pages.goTo('routing');
     await page.getByRole('tab', { name: 'JSON' }).click();
-    const text = page.getByLabel('路由文档（JSON）');
+    const text = page.getByLabel('路由配置（JSON）');
     await text.fill('{"departments": [');
     const asked = page.waitForResponse('**/api/directory');
     await page.clock.fastForward(MINUTE_MS);

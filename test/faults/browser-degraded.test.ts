@@ -14,7 +14,7 @@ const PANEL = `https://${HOST}:8443/`;
 /** As a hospital's name server gives them. */
 const ADDRESSES = ['10.77.0.11', '10.77.0.12', '10.78.0.11'];
 const EMERGENCY = '01065129120';
-const UNSAVED = '现在无法保存任何更改';
+const UNSAVED = '暂时无法保存更改';
 /** What a node that dies leaves in the console. */
 const LOST = /net::ERR_|Failed to load resource/;
 
@@ -59,8 +59,8 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await lab.logIn(phone, '1001');
     await lab.openCarrier();
     await Promise.all([box.kill('b'), box.kill('d')]);
-    await page.locator('.strip', { hasText: `${UNSAVED}：节点 B, D 没有应答` }).waitFor();
-    await page.getByText('灾备站点（节点 D）没有应答').waitFor();
+    await page.locator('.strip', { hasText: `${UNSAVED}：节点 B, D 离线` }).waitFor();
+    await page.getByText('灾备站点（节点 D）离线').waitFor();
     const call = await lab.trunk.call('carrier', EMERGENCY);
     await page.locator('.emergency-waits').waitFor();
     await browser.shoot('no-quorum');
@@ -73,10 +73,10 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
   it('of a node without a quorum does what needs none, and says of the rest that it is not saved', async () => {
     const { page } = browser;
     await browser.goTo('people');
-    await page.getByRole('button', { name: '修改 吴昊' }).click();
-    await page.getByLabel('管理页账号').fill('li.na');
+    await page.getByRole('button', { name: '编辑 吴昊' }).click();
+    await page.getByLabel('后台账号').fill('li.na');
     await page.getByRole('button', { name: '保存' }).click();
-    await page.getByRole('dialog').getByText('多数节点没有应答，现在无法保存', { exact: false }).waitFor();
+    await page.getByRole('dialog').getByText('多数节点离线，保存失败', { exact: false }).waitFor();
     await browser.shoot('no-quorum-unsaved');
     assert.equal(await browser.findViolations(), []);
     await page.keyboard.press('Escape');
@@ -84,9 +84,9 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('routing');
     await page.locator('tr', { hasText: '生效中' }).waitFor();
     await browser.goTo('approvals');
-    await page.getByRole('button', { name: '申请审批' }).click();
-    await page.getByLabel('要做什么').fill('启用灾备站点');
-    await page.getByLabel('原因').fill('机房断电');
+    await page.getByRole('button', { name: '发起审批' }).click();
+    await page.getByLabel('申请事项').fill('启用灾备站点');
+    await page.getByLabel('申请原因').fill('机房断电');
     await page.getByRole('button', { name: /提\s*交/ }).click();
     await page.getByText('启用灾备站点').waitFor();
   });
@@ -114,7 +114,7 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await page.locator('.strip-bad').waitFor();
     await browser.shoot('house-dark-lost');
     await page.locator('.strip', { hasText: '灾备站点（节点 D）提供' }).waitFor();
-    await page.getByText('院内节点全部没有应答', { exact: false }).waitFor();
+    await page.getByText('院内节点全部离线', { exact: false }).waitFor();
     await browser.shoot('house-dark');
     const mark = await page.evaluate(() => (globalThis as unknown as { mark?: number }).mark);
     assert.is(mark, 7, 'the page was not loaded again');
@@ -130,7 +130,7 @@ spec('the panel while nodes die', { deadlineMs: 240_000 }, (it, before) => {
     await fresh.shoot('house-dark-login');
     await logIn(fresh);
     assert.match(await fresh.page.locator('.served').innerText(), /节点 D/);
-    await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 没有应答` }).waitFor();
+    await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 离线` }).waitFor();
     await fresh.goTo('approvals');
     await fresh.page.getByText('启用灾备站点').waitFor();
     await fresh.shoot('house-dark-approvals');

@@ -80,7 +80,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     violations.push(await browser.findViolations());
     await browser.giveCode(key);
     await page.locator('.queue').first().waitFor();
-    assert.is(await page.locator('h1').first().innerText(), '站点总览');
+    assert.is(await page.locator('h1').first().innerText(), '总览');
     assert.match(await page.locator('.served').innerText(), /节点 A/);
     assert.equal(browser.errors, []);
     assert.equal(violations, [[], []]);
@@ -174,7 +174,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     // The stream brings the same in pieces.
     await browser.ask('/api/live');
     await browser.goTo('settings');
-    await page.locator('.site-light-emergency', { hasText: /急救来电等待 1 个，最久 0:\d\d/ }).waitFor();
+    await page.locator('.site-light-emergency', { hasText: /急救来电排队 1 个，最长 0:\d\d/ }).waitFor();
     await browser.goTo('overview');
     for (const call of [id, emergency]) await lab.trunk.order({ do: 'hangUp', call });
     await lab.endCallbacks();
@@ -187,7 +187,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('tab', { name: '通话记录' }).click();
     const records = page.getByRole('tabpanel', { name: '通话记录' });
     await records.getByLabel('号码').fill('65129120');
-    const emergency = records.getByRole('row', { name: /01065129120.*来电者放弃/ });
+    const emergency = records.getByRole('row', { name: /01065129120.*主叫放弃/ });
     const other = records.getByText('01065129000');
     await waitFor('its record is found, and no other', async () => {
       await records.getByRole('button', { name: /查\s*询/ }).click();
@@ -196,10 +196,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
       );
     });
     await emergency.getByRole('button').click();
-    const steps = page.getByRole('dialog', { name: '通话经过' });
+    const steps = page.getByRole('dialog', { name: '通话轨迹' });
     await steps.getByText('进入队列').waitFor();
     const told = await steps.innerText();
-    assert.match(told, /急诊[^]*结束[^]*来电者放弃/);
+    assert.match(told, /急诊[^]*结束[^]*主叫放弃/);
     assert.not.match(told, /department|priority|abandoned/);
     await browser.shoot('call-steps');
     assert.equal(await browser.findViolations(), []);
@@ -229,10 +229,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const give = (name: string, buffer: Buffer): Promise<void> =>
       greeting.locator('input[type=file]').setInputFiles({ name, mimeType: 'audio/wav', buffer });
     await give('notes.wav', Buffer.from('this is no sound'));
-    await page.getByText('无法识别这个文件', { exact: false }).waitFor();
-    await greeting.getByText('系统自带').waitFor();
+    await page.getByText('无法识别该音频文件', { exact: false }).waitFor();
+    await greeting.getByText('系统默认').waitFor();
     await give('greeting.wav', studioTone(PROMPT_HZ, 6));
-    await greeting.getByText('本院录音').waitFor();
+    await greeting.getByText('自定义录音').waitFor();
     await browser.shoot('prompts-recording');
     await lab.openCarrier({ agent: 'carrier-b', address: '10.77.0.20', port: 5070 }, 'b');
     await waitFor('a caller of node B hears it', async () => {
@@ -246,17 +246,17 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
         await lab.trunk.order({ do: 'hangUp', call });
       }
     });
-    await greeting.getByRole('button', { name: '恢复自带' }).click();
+    await greeting.getByRole('button', { name: '恢复默认' }).click();
     await page.getByRole('button', { name: /确\s*定/ }).click();
-    await greeting.getByText('系统自带').waitFor();
+    await greeting.getByText('系统默认').waitFor();
     assert.equal(browser.errors, []);
   });
 
   it('is the seat of a call-taker, too: who is entered there logs in, is rung, and says what came of the call', async () => {
     const { page } = browser;
     await browser.goTo('people');
-    await page.getByRole('button', { name: '修改 吴昊' }).click();
-    await page.getByLabel('管理页账号').fill('li.na');
+    await page.getByRole('button', { name: '编辑 吴昊' }).click();
+    await page.getByLabel('后台账号').fill('li.na');
     await page.getByLabel('新密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByText('已保存', { exact: false }).waitFor();
@@ -267,10 +267,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     });
     await lab.plugIn('8006');
     await browser.goTo('seat');
-    await page.getByLabel('话机').click();
+    await page.getByLabel('分机', { exact: true }).click();
     await page.getByTitle('8006', { exact: true }).click();
     await page.getByLabel('密码', { exact: false }).fill('471147');
-    await page.getByRole('button', { name: '上班签入' }).click();
+    await page.getByRole('button', { name: '签入' }).click();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
     await browser.shoot('seat-ready');
     // The next button does not wait until the answer to the last one has faded.
@@ -280,9 +280,9 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.shoot('seat-call');
     await page.getByLabel('主诉').fill('想问一下几点开门');
     await page.getByRole('button', { name: /提\s*交/ }).click();
-    await page.getByText('没有规则中的关键词', { exact: false }).waitFor();
+    await page.getByText('未命中关键词', { exact: false }).waitFor();
     await lab.phones.order({ do: 'hangUp', call: rung });
-    await page.getByText('没有来电').waitFor();
+    await page.getByText('暂无来电').waitFor();
     assert.equal(await browser.findViolations(), []);
     assert.equal(browser.errors, []);
   });
@@ -305,10 +305,10 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('正在呼叫急救坐席', { exact: false }).waitFor();
     await lab.trunk.order({ do: 'hangUp', call });
     await page.getByRole('button', { name: '已解决' }).click();
-    await page.getByText('已记录').waitFor();
+    await page.getByText('小结已保存').waitFor();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
     await page.getByRole('button', { name: '签出' }).click();
-    await page.getByText('您坐在哪部话机').waitFor();
+    await page.getByText('选择分机并签入').waitFor();
     assert.is(await lab.dialCode({ extension: '8005', hz: 0 }, '*13'), 200);
     assert.equal(browser.errors, []);
   });
@@ -316,7 +316,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
   it('calls an emergency number as a test, and says that the carrier does not bring it back', async () => {
     const { page } = browser;
     await browser.goTo('trunks');
-    await page.getByRole('button', { name: '立即测试' }).first().click();
+    await page.getByRole('button', { name: '立即拨测' }).first().click();
     await page.getByText('无人应答', { exact: false }).first().waitFor({ timeout: 15_000 });
     await browser.shoot('test-calls');
     assert.equal(browser.errors, []);
@@ -346,16 +346,16 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     };
     await browser.goTo('nodes');
 
-    await page.getByRole('button', { name: '停止接入新来电' }).nth(1).click();
-    await page.getByText('让节点 B 停止接入新来电？').waitFor();
+    await page.getByRole('button', { name: '暂停接入' }).nth(1).click();
+    await page.getByText('确定暂停节点 B 接入新来电？').waitFor();
     await confirm();
-    await page.getByRole('button', { name: '恢复接入来电' }).waitFor();
+    await page.getByRole('button', { name: '恢复接入' }).waitFor();
     const next = await lab.trunk.call('carrier-b', '01065129315');
     assert.is((await lab.until(lab.trunk, 'carrier-b', next, isOver, 'he is sent on')).status, 503);
-    await page.getByRole('button', { name: '恢复接入来电' }).click();
-    await page.getByRole('button', { name: '停止接入新来电' }).nth(1).waitFor();
+    await page.getByRole('button', { name: '恢复接入' }).click();
+    await page.getByRole('button', { name: '暂停接入' }).nth(1).waitFor();
 
-    await move('移到伙伴节点', 'b', 'a');
+    await move('切换', 'b', 'a');
     await page.getByRole('row', { name: /B → A\s*计划.*\s1\s0\s/ }).waitFor();
     await talk();
     await browser.shoot('moved');
@@ -363,12 +363,12 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('button', { name: '13800138077' }).click();
     const details = page.getByRole('dialog');
     await details.getByText(SERVICE_ADDRESSES.b).waitFor();
-    assert.match(await details.innerText(), /节点\s+A\s+服务地址\s+10\.77\.0\.12\s+代次\s+\d/);
+    assert.match(await details.innerText(), /节点\s+A\s+虚拟IP\s+10\.77\.0\.12\s+切换序号\s+\d/);
     await browser.shoot('call-moved');
     await page.keyboard.press('Escape');
 
     await browser.goTo('nodes');
-    await move('移回原节点', 'a', 'b');
+    await move('回切', 'a', 'b');
     await talk();
     assert.equal(browser.errors, []);
   });
@@ -383,7 +383,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('nodes');
     await page.getByRole('button', { name: '重启服务' }).nth(1).click();
     await page.getByRole('menuitem', { name: 'rtpengine' }).click();
-    await page.getByText('约一秒钟没有声音').waitFor();
+    await page.getByText('静音约 1 秒').waitFor();
     await browser.shoot('restart');
     await page.getByRole('button', { name: /^重\s?启$/ }).click();
     await page.getByText('rtpengine 正在重启').waitFor({ timeout: 10_000 });
@@ -404,35 +404,35 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('routing');
     await isActive(1);
     await page.getByRole('tab', { name: 'JSON' }).click();
-    const text = page.getByLabel('路由文档（JSON）');
+    const text = page.getByLabel('路由配置（JSON）');
     const active = await text.inputValue();
     await text.fill(active.replace('"departmentId": "reception"', '"departmentId": "nowhere"'));
-    await page.getByRole('button', { name: '检查并保存' }).click();
+    await page.getByRole('button', { name: '校验并保存' }).click();
     await page.getByText('请先新增该科室，或改选其他科室。', { exact: false }).waitFor();
     await browser.shoot('routing-refused');
     await page.getByRole('button', { name: '放弃草稿' }).click();
-    await page.getByRole('tab', { name: '被叫号码' }).click();
-    await page.getByRole('button', { name: '修改 main-line' }).click();
+    await page.getByRole('tab', { name: '呼入路由' }).click();
+    await page.getByRole('button', { name: '编辑 main-line' }).click();
     await page.getByRole('combobox', { name: '科室' }).click();
     await page.getByTitle('投诉与建议').click();
     await browser.shoot('routing-rule');
-    await page.getByRole('button', { name: '放入草稿' }).click();
-    await page.getByText('正在修改草稿', { exact: false }).waitFor();
+    await page.getByRole('button', { name: '应用' }).click();
+    await page.getByText('正在编辑草稿', { exact: false }).waitFor();
     await browser.shoot('routing-draft');
     assert.equal(await browser.findViolations(), []);
-    await page.getByRole('button', { name: '检查并保存' }).click();
-    await page.getByText('草稿已保存为第 2 版', { exact: false }).waitFor();
+    await page.getByRole('button', { name: '校验并保存' }).click();
+    await page.getByText('草稿已保存为版本 2', { exact: false }).waitFor();
     const proposed = page.locator('tr', { has: page.locator('b', { hasText: /^2$/ }) });
     await proposed.getByRole('button', { name: '试运行' }).click();
-    await page.getByText('路历史通话中', { exact: false }).waitFor();
+    await page.getByText('通历史通话中', { exact: false }).waitFor();
     // Somebody else, or the same person after a reload, finds it as it is.
     await page.reload();
-    await page.getByText('第 2 版的试运行结果', { exact: false }).waitFor();
+    await page.getByText('版本 2 的试运行结果', { exact: false }).waitFor();
     await browser.shoot('routing-dry-run');
-    await proposed.getByRole('button', { name: /生\s*效/ }).click();
+    await proposed.getByRole('button', { name: /启\s*用/ }).click();
     await page.getByRole('button', { name: /确\s*定/ }).click();
     await isActive(2);
-    await page.getByRole('button', { name: '回退到上一版本' }).click();
+    await page.getByRole('button', { name: '回滚到上一版本' }).click();
     await page
       .getByRole('button', { name: /确\s*定/ })
       .last()
@@ -450,7 +450,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('overview');
     await page.getByRole('button', { name: 'English' }).click();
     await page.getByRole('button', { name: 'Light' }).click();
-    assert.is(await page.locator('h1').first().innerText(), 'The site now');
+    assert.is(await page.locator('h1').first().innerText(), 'Overview');
     const wrong: unknown[] = [];
     for (const route of ROUTES) {
       await browser.goTo(route);
@@ -479,8 +479,8 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     assert.ok(marked);
     await box.kill('a');
     await page.locator('.strip').waitFor({ timeout: 20_000 });
-    await page.getByText('现在由节点 B 接替', { exact: false }).waitFor({ timeout: 30_000 });
-    await page.getByText('节点 A 没有应答', { exact: true }).first().waitFor({ timeout: 10_000 });
+    await page.getByText('页面已从节点 A 切换到节点 B', { exact: false }).waitFor({ timeout: 30_000 });
+    await page.getByText('节点 A 离线', { exact: true }).first().waitFor({ timeout: 10_000 });
     const holder = page.locator('.node-box', { hasText: '10.77.0.11' }).filter({ hasText: /B\s*院内/ });
     await holder.waitFor();
     await browser.shoot('node-dead');
@@ -494,7 +494,7 @@ spec('the panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.shoot('nodes-dead');
     await box.powerOn('a');
     await page
-      .getByText('节点 A 没有应答', { exact: true })
+      .getByText('节点 A 离线', { exact: true })
       .first()
       .waitFor({ state: 'detached', timeout: 40_000 });
   });

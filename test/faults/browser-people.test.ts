@@ -96,9 +96,9 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
   };
 
   const askFor = async ({ page }: PanelBrowser, what: string): Promise<void> => {
-    await page.getByRole('button', { name: '申请审批' }).click();
-    await page.getByLabel('要做什么').fill(what);
-    await page.getByLabel('原因').fill('家属申请，法院来函');
+    await page.getByRole('button', { name: '发起审批' }).click();
+    await page.getByLabel('申请事项').fill(what);
+    await page.getByLabel('申请原因').fill('家属申请，法院来函');
     await page.getByRole('button', { name: /提\s*交/ }).click();
   };
 
@@ -122,7 +122,7 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     t.defer(() => first().close());
     await li.page.goto(URL_NAMED);
     await li.makeFirst(await readFirstCode(box, 'a'));
-    await li.page.locator('h1', { hasText: '站点总览' }).waitFor();
+    await li.page.locator('h1', { hasText: '总览' }).waitFor();
     devices = await Devices.open(li);
   });
 
@@ -131,7 +131,7 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     device = await devices.add();
     await goToOwn(first());
     await page.getByRole('button', { name: /添\s*加/ }).click();
-    await page.getByText('请填写此项').waitFor();
+    await page.getByText('此项为必填项').waitFor();
     await page.getByLabel('通行密钥名称').fill('值班室电脑');
     await page.getByRole('button', { name: /添\s*加/ }).click();
     await page.locator('li', { hasText: '值班室电脑' }).waitFor();
@@ -148,7 +148,7 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     const { page } = first();
     const refuse = async (): Promise<void> => {
       await page.getByRole('button', { name: '使用通行密钥' }).click();
-      await page.getByText('通行密钥没有通过验证', { exact: false }).waitFor();
+      await page.getByText('通行密钥验证失败', { exact: false }).waitFor();
     };
     await logOut(first());
     await passPassword(first(), 'li.na', PASSWORD);
@@ -170,7 +170,7 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     await goToOwn(first());
     await page.getByLabel('通行密钥名称').fill('又一次');
     await page.getByRole('button', { name: /添\s*加/ }).click();
-    await page.getByText('这台设备上已有此账号的通行密钥').waitFor();
+    await page.getByText('本设备已添加过此账号的通行密钥').waitFor();
     await page
       .locator('li', { hasText: '值班室电脑' })
       .getByRole('button', { name: /删\s*除/ })
@@ -216,10 +216,10 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     await other.waitFor({ timeout: AT_ONCE_MS });
     await second().page.locator('a[href="#/approvals"] .ant-badge-count').waitFor();
     assert.is(await own.getByRole('button', { name: /同\s*意/ }).count(), 0);
-    assert.match(await own.innerText(), /需要另一人审批/);
+    assert.match(await own.innerText(), /需由其他用户审批/);
     await second().shoot('approval-asked');
     await other.getByRole('button', { name: /同\s*意/ }).click();
-    await own.getByText('由 王磊 决定', { exact: false }).waitFor({ timeout: AT_ONCE_MS });
+    await own.getByText('审批人：王磊', { exact: false }).waitFor({ timeout: AT_ONCE_MS });
     assert.match(await own.innerText(), /已同意/);
     // On any other page the number beside Approvals says that there is news.
     await askFor(first(), '调取四月录音');
@@ -237,7 +237,7 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     await askFor(second(), '导出全部账号');
     const [own, other] = [cardOf(second(), '导出全部账号'), cardOf(first(), '导出全部账号')];
     await other.getByRole('button', { name: /拒\s*绝/ }).click({ timeout: AT_ONCE_MS });
-    await first().page.getByLabel('告诉申请人原因', { exact: false }).fill('没有书面申请');
+    await first().page.getByLabel('拒绝原因', { exact: false }).fill('没有书面申请');
     await first()
       .page.getByRole('dialog')
       .getByRole('button', { name: /拒\s*绝/ })
@@ -275,23 +275,23 @@ spec('people at the panel, in a browser', { deadlineMs: 120_000 }, (it, before) 
     const { page } = first();
     await first().goTo('settings');
     await page.getByLabel('医院名称（中文）').fill('仁和医院');
-    await page.getByLabel('话后整理时间').fill('4000');
-    const save = page.getByRole('button', { name: '检查并生效' });
+    await page.getByLabel('话后处理时长').fill('4000');
+    const save = page.getByRole('button', { name: '校验并启用' });
     await save.click();
-    await page.getByText('请填写 0 至 3600').waitFor();
-    await page.getByLabel('话后整理时间').fill('20');
+    await page.getByText('请输入 0 至 3600').waitFor();
+    await page.getByLabel('话后处理时长').fill('20');
     await save.click();
     // Only the server knows that a name in one language is none in the other.
     await page.getByLabel('医院名称（英文）').and(page.locator('[aria-invalid=true]')).waitFor();
     await first().shoot('settings-refused');
     await page.getByLabel('医院名称（英文）').fill('Renhe Hospital');
     await save.click();
-    await page.getByText('已生效，约一秒后适用于所有节点').waitFor();
+    await page.getByText('设置已启用，约 1 秒后在所有节点生效').waitFor();
     await page.locator('.brand', { hasText: '仁和医院' }).waitFor();
     await isNamed('仁和医院');
     await first().shoot('settings-active');
     assert.equal(await first().findViolations(), []);
-    await page.getByRole('button', { name: '回退到上一版本' }).click();
+    await page.getByRole('button', { name: '回滚到上一版本' }).click();
     await page.getByRole('button', { name: /确\s*定/ }).click();
     await page.locator('.brand', { hasText: 'Wardline' }).waitFor();
     await isNamed(undefined);

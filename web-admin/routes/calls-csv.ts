@@ -7,7 +7,7 @@ const FORMULA = /^[=+\-@\t\r]/;
 const BOM = '\ufeff';
 
 const CUT =
-  '还有更早的通话未导出，请缩短时间范围。 There are older calls that are not in this file: choose fewer days.';
+  '已达导出上限，更早的通话未导出，请缩小日期范围。 Export limit reached; older calls are not included. Select a shorter date range.';
 
 function cell(value: string | number | boolean | null): string {
   const text = value === null ? '' : String(value);
@@ -32,22 +32,22 @@ function columnsIn(zone: string): readonly Column[] {
   const time = (wallMs: number | null): string | null => (wallMs === null ? null : format.format(wallMs));
   const seconds = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 1000));
   return [
-    ['call', ({ callId }) => callId],
-    ['node', ({ node }) => node],
-    ['direction', ({ direction }) => direction],
-    ['opened', ({ openedWallMs }) => time(openedWallMs)],
-    ['answered', ({ answeredWallMs }) => time(answeredWallMs)],
-    ['ended', ({ endedWallMs }) => time(endedWallMs)],
-    ['caller', ({ caller }) => caller],
-    ['dialled', ({ dialled }) => dialled],
-    ['department', ({ department }) => department],
-    ['emergency', ({ isEmergency }) => isEmergency],
-    ['seat', ({ seat }) => seat],
-    ['call-taker', ({ callTaker }) => callTaker],
-    ['waited seconds', ({ waitedMs }) => seconds(waitedMs)],
-    ['talked seconds', ({ talkedMs }) => seconds(talkedMs)],
-    ['end', ({ endReason }) => endReason],
-    ['disposition', ({ disposition }) => disposition],
+    ['Call ID', ({ callId }) => callId],
+    ['Node', ({ node }) => node],
+    ['Direction', ({ direction }) => direction],
+    ['Start time', ({ openedWallMs }) => time(openedWallMs)],
+    ['Answer time', ({ answeredWallMs }) => time(answeredWallMs)],
+    ['End time', ({ endedWallMs }) => time(endedWallMs)],
+    ['Caller', ({ caller }) => caller],
+    ['Called number', ({ dialled }) => dialled],
+    ['Department', ({ department }) => department],
+    ['Emergency', ({ isEmergency }) => isEmergency],
+    ['Seat', ({ seat }) => seat],
+    ['Agent', ({ callTaker }) => callTaker],
+    ['Wait time (s)', ({ waitedMs }) => seconds(waitedMs)],
+    ['Talk time (s)', ({ talkedMs }) => seconds(talkedMs)],
+    ['Result', ({ endReason }) => endReason],
+    ['Disposition', ({ disposition }) => disposition],
   ];
 }
 

@@ -36,8 +36,8 @@ spec('the page', (it) => {
   it('shows at once which node serves, in Chinese first, with its daemons', () => {
     const page = openPage(renderPage(STATUS, 'n'), () => STATUS);
     assert.is(page.element('light').dataset['light'], 'home');
-    assert.is(page.element('zh').textContent, '节点 a 正在服务');
-    assert.is(page.element('en').textContent, 'Node a is serving');
+    assert.is(page.element('zh').textContent, '节点 a 运行中');
+    assert.is(page.element('en').textContent, 'Node a is active');
     assert.is(page.element('service').textContent, '10.77.0.11');
     assert.is(page.element('held').textContent, '10.77.0.11');
     assert.is(page.element('said').textContent, 'all well');
@@ -55,7 +55,7 @@ spec('the page', (it) => {
     const page = openPage(renderPage(STATUS, 'n'), () => ({ ...STATUS, node, home: 'a', light: 'away' }));
     await page.refresh();
     assert.is(page.element('light').dataset['light'], 'away');
-    assert.is(page.element('en').textContent, 'Node b has taken over the address of node a');
+    assert.is(page.element('en').textContent, 'Node b has taken over the service address of node a');
   });
 
   it('says that the connection is lost, and recovers by itself', async () => {
@@ -72,13 +72,13 @@ spec('the page', (it) => {
   it('says since when there is no report', () => {
     const daemons = (status: PanelStatus): string =>
       openPage(renderPage(status, 'n'), () => status).element('daemons').textContent;
-    assert.match(daemons(withReport({ state: 'stale' }, 'unknown')), /^自 2026.* 起没有报告/);
+    assert.match(daemons(withReport({ state: 'stale' }, 'unknown')), /^自 2026.* 起未上报状态/);
     const absent: PanelStatus = {
       ...STATUS,
       light: 'unknown',
       report: { state: 'absent', daemons: [], serviceAddresses: [] },
     };
-    assert.match(daemons(absent), /还没有报告 no report yet/);
+    assert.match(daemons(absent), /尚未上报状态 no status yet/);
   });
 
   it('shows hostile text as text', () => {

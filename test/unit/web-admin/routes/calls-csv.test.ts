@@ -24,10 +24,10 @@ spec('records for a spreadsheet', (it) => {
   });
 
   it('begin with a mark by which Chinese is read right, and with the names of the columns', () => {
-    assert.match(renderCsv([], 'UTC'), /^\ufeffcall,node,direction,opened,/);
+    assert.match(renderCsv([], 'UTC'), /^\ufeffCall ID,Node,Direction,Start time,/);
     assert.match(
       renderCsv([CALL], 'UTC', false),
-      /There are older calls that are not in this file: choose fewer days\.\r\n$/,
+      /older calls are not included\. Select a shorter date range\.\r\n$/,
     );
   });
 

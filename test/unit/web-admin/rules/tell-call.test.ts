@@ -20,17 +20,17 @@ type Told = readonly [detail: RecordedStep['detail'], zh: string, en: string];
 const STEPS: readonly Told[] = [
   [
     { department: 'emergency', priority: '5', rule: 'emergency-line' },
-    '急诊 · 优先级 5 · 按规则 emergency-line',
-    'Emergency · priority 5 · by rule emergency-line',
+    '急诊 · 优先级 5 · 规则 emergency-line',
+    'Emergency · priority 5 · rule emergency-line',
   ],
   [{ department: 'emergency', priority: '0' }, '急诊', 'Emergency'],
-  [{ seat: 'seat-5', callTaker: '1005' }, '分机 8005 · 王芳', 'seat 8005 · Wang Fang'],
-  [{ seat: 'seat-5', status: '486' }, '分机 8005 · 忙', 'seat 8005 · busy'],
-  [{ seat: 'seat-5', status: '502' }, '分机 8005 · SIP 502', 'seat 8005 · SIP 502'],
-  [{ trunk: 'main', number: '' }, '中继 main · 号码隐藏', 'trunk main · withheld'],
-  [{ trigger: 'text 胸痛' }, '提到 胸痛', 'somebody typed 胸痛'],
-  [{ trigger: 'hotKey' }, '坐席转为急救', 'a call-taker said so'],
-  [{ reason: 'processDied', foundWallMs: '1800000000000' }, '进程中断', 'process died'],
+  [{ seat: 'seat-5', callTaker: '1005' }, '分机 8005 · 王芳', 'ext. 8005 · Wang Fang'],
+  [{ seat: 'seat-5', status: '486' }, '分机 8005 · 占线', 'ext. 8005 · Busy'],
+  [{ seat: 'seat-5', status: '502' }, '分机 8005 · SIP 502', 'ext. 8005 · SIP 502'],
+  [{ trunk: 'main', number: '' }, '中继 main · 隐藏号码', 'trunk main · Anonymous'],
+  [{ trigger: 'text 胸痛' }, '命中关键词 胸痛', 'Matched keyword 胸痛'],
+  [{ trigger: 'hotKey' }, '坐席转为急救', 'Escalated by agent'],
+  [{ reason: 'processDied', foundWallMs: '1800000000000' }, '服务异常中断', 'Service failure'],
   [{}, '', ''],
 ];
 
@@ -40,31 +40,31 @@ const TRIGGER: RecordedTrigger = {
 };
 
 const TRIGGERS: readonly (readonly [changes: Partial<RecordedTrigger>, zh: string, en: string])[] = [
-  [{}, '来电者按键 1 · 按规则 key-emergency · 已生效', 'the caller pressed 1 · by rule key-emergency · done'],
+  [{}, '来电者按键 1 · 规则 key-emergency · 已生效', 'Caller pressed 1 · rule key-emergency · Applied'],
   [
     { undoneWallMs: 2 },
-    '来电者按键 1 · 按规则 key-emergency · 已生效 · 后来撤销',
-    'the caller pressed 1 · by rule key-emergency · done · taken back later',
+    '来电者按键 1 · 规则 key-emergency · 已生效 · 已撤销',
+    'Caller pressed 1 · rule key-emergency · Applied · later undone',
   ],
   [
     { word: '9', reason: 'trigger.noKey', outcome: 'nothing' },
     '来电者按键 9 · 未触发操作',
-    'the caller pressed 9 · nothing came of it',
+    'Caller pressed 9 · No action taken',
   ],
   [
     { input: 'text', word: '', reason: 'trigger.noWord', outcome: 'nothing' },
-    '录入的主诉中没有规则关键词',
-    'a complaint without a word of the rules',
+    '已录入主诉，未命中关键词',
+    'Symptoms entered; no keywords matched',
   ],
   [
     { input: 'number', word: '120', reason: 'emergency-inside' },
-    '拨打了急救号码 120 · 按规则 emergency-inside · 已生效',
-    'dialled an emergency number 120 · by rule emergency-inside · done',
+    '拨打急救号码 120 · 规则 emergency-inside · 已生效',
+    'Dialled emergency number 120 · rule emergency-inside · Applied',
   ],
   [
     { input: 'hotKey', word: '', reason: 'trigger.hotKey', outcome: 'already' },
-    '坐席转为急救 · 已经是急救来电',
-    'a call-taker said so · an emergency already',
+    '坐席转为急救 · 已是急救来电',
+    'Escalated by agent · Already an emergency call',
   ],
 ];
 
@@ -112,22 +112,22 @@ spec('a complaint that somebody has typed', (it) => {
     const moved = { action: fever, outcome: 'done' };
     assert.is(tell({ ...moved, departmentId: 'fever' }).text, '“发热”：已转到发热门诊');
     assert.is(tell({ ...moved, departmentId: 'reception' }).text, '“发热”：已转到总机');
-    assert.equal(tell({ action: emergency, outcome: 'already' }), { text: '已经是急救来电', isDone: true });
+    assert.equal(tell({ action: emergency, outcome: 'already' }), { text: '已是急救来电', isDone: true });
   });
 
   it('is answered by what is left to the person when they have done nothing', () => {
     const talking = tell({ action: fever, outcome: 'tooLate', departmentId: 'reception' });
     assert.equal(talking, {
-      text: '“发热”：已有人接听，不会自动转走，请将来电者转接到发热门诊',
+      text: '“发热”：来电已接听，请手动转接到发热门诊',
       isDone: false,
     });
-    assert.match(tell({ action: emergency, outcome: 'tooLate' }).text, /请立即将来电者转接到急救坐席/);
+    assert.match(tell({ action: emergency, outcome: 'tooLate' }).text, /请立即转接急救坐席/);
     assert.match(
       tell({ action: fever, outcome: 'closed', departmentId: 'reception' }).text,
-      /发热门诊.*已下班/,
+      /发热门诊.*非工作时间/,
     );
     const none = { action: { kind: 'none' }, outcome: 'nothing' };
-    assert.match(tell({ ...none, reason: { key: 'trigger.noWord', values: {} } }).text, /没有规则中的关键词/);
+    assert.match(tell({ ...none, reason: { key: 'trigger.noWord', values: {} } }).text, /未命中关键词/);
     const denied = tell({ ...none, reason: { ...reason, key: 'trigger.denied' } });
     assert.match(denied.text, /“发热”前面有否定词/);
     assert.is(tell({ ...none, reason: { ...reason, key: 'trigger.uncertain' } }).text, '未触发操作');

@@ -15,7 +15,7 @@ spec('whoever activates other rules', (it) => {
 
   it('is told when nobody has tried this very version to the end', () => {
     const untried = tell(undefined);
-    assert.match(untried, /Nobody has tried/);
+    assert.match(untried, /has had no dry run/);
     assert.equal([tell({ ...DONE, version: 3 }), tell({ ...DONE, state: 'failed' })], [untried, untried]);
     assert.match(tell({ ...DONE, state: 'running' }), /still/);
   });
