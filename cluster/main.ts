@@ -14,14 +14,14 @@ import { callRpc, serveRpc, type RpcMethods, type RpcParams } from './base/local
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
-import { findPartner, virtualRouterId } from '../firmware-config/site-nodes.js';
-import { readDocuments, type Documents } from '../firmware-config/read-documents.js';
-import { liveStateFiles } from '../firmware-config/live-state-files.js';
-import { restartFolder } from '../firmware-config/restart-orders.js';
-import { standingFile } from '../firmware-config/standing-file.js';
+import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
+import { readDocuments, type Documents } from '../firmware-config/load/read-config.js';
+import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
+import { restartFolder } from '../firmware-config/paths/restart-commands.js';
+import { standingFile } from '../firmware-config/paths/site-role-file.js';
 import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
-import { vrrpFiles, vrrpInstance } from '../firmware-config/vrrp-files.js';
+import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
 import { clusterErrors } from './errors.js';
 import {
   HealthWatch,
@@ -32,15 +32,15 @@ import {
   rtpengineProbe,
   type DaemonProbe,
 } from './health/daemon-probe.js';
-import { Fitness } from './health/fitness.js';
-import { LastingFailure } from './health/lasting-failure.js';
-import { MajorityWatch } from './health/majority-watch.js';
+import { Fitness } from './health/readiness.js';
+import { LastingFailure } from './health/persistent-failure.js';
+import { MajorityWatch } from './health/quorum-monitor.js';
 import { describeNode, writeNodeReport, type NodeReport } from './health/node-report.js';
-import { orderRestart } from './health/restart-order.js';
+import { orderRestart } from './health/restart-command.js';
 import { StuckRelay } from './health/stuck-relay.js';
-import { KeptCopy } from './live-state/kept-copy.js';
+import { KeptCopy } from './live-state/retained-replica.js';
 import { RedisConnection, type RedisAccess } from './live-state/redis-connection.js';
-import { RedisOwnershipFacts } from './live-state/redis-ownership-facts.js';
+import { RedisOwnershipFacts } from './live-state/redis-ownership-records.js';
 import { redisOwnProbe, redisPartnerProbe } from './live-state/redis-probe.js';
 import { HandOver } from './ownership/hand-over.js';
 import { LinuxServiceAddress } from './ownership/linux-service-address.js';
@@ -49,8 +49,8 @@ import { ensureSoleAddress } from './ownership/sole-address.js';
 import { StrandedConnections } from './ownership/stranded-connections.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { answerNodes, askDrSite } from './standing/dr-answer.js';
-import { StandingWatch } from './standing/standing-watch.js';
+import { answerNodes, askDrSite } from './site-role/dr-answer.js';
+import { StandingWatch } from './site-role/site-role-monitor.js';
 import { RqliteClient } from './store/rqlite-client.js';
 
 const HEALTH_INTERVAL_MS = 1000;
@@ -93,7 +93,9 @@ async function openOwnership(
   const places = {
     own: { host: LOOPBACK, port: site.ports.redisOwn },
     partner: { host: LOOPBACK, port: site.ports.redisPartner },
-    ...{ access, clock, log },
+    access,
+    clock,
+    log,
   };
   const facts = new RedisOwnershipFacts(places);
   await facts.open();
@@ -144,7 +146,9 @@ async function keepConnectionsKnown(
   const stranded = new StrandedConnections({
     addresses: ownership.status().map(({ address }) => address),
     isHere: (address) => ownership.status().some((one) => one.address === address && one.holder === own.id),
-    ...{ facts, clock, log },
+    facts,
+    clock,
+    log,
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
     probe: (address, connections) => parts.interface.probe(address, connections),
   });
@@ -167,7 +171,11 @@ async function openStanding(
   }
   const drSite = site.nodes.filter(({ place, role }) => place === 'dr' && role === 'full');
   const watch = new StandingWatch({
-    ...{ file: standingFile(node), hasDrSite: drSite.length > 0, isPartnerFull, clock, log },
+    file: standingFile(node),
+    hasDrSite: drSite.length > 0,
+    isPartnerFull,
+    clock,
+    log,
     hasReported: () =>
       access(reportFile(node)).then(
         () => true,
@@ -267,7 +275,10 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
     ownership === null
       ? sole.map((address) => ({ address, isHeld: parts.interface.has(address) }))
       : known.map(({ address, isMaster, isOnInterface, isPathLost, generation }) => ({
-          ...{ address, isHeld: isMaster && isOnInterface, isPathLost, generation },
+          address,
+          isHeld: isMaster && isOnInterface,
+          isPathLost,
+          generation,
         }));
   const lostPaths = known
     .filter(({ isPathLost }) => isPathLost)
@@ -276,7 +287,9 @@ function describe(parts: Parts, { health, voters, ownership, standing, handOver 
   const daemons = health.last;
   const sentence = describeNode(daemons, serviceAddresses, alarms);
   return {
-    ...{ sentence, daemons, serviceAddresses },
+    sentence,
+    daemons,
+    serviceAddresses,
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
     islandSinceWallMs: standing?.islandSinceWallMs ?? null,
     isFenced: standing?.standing === 'fenced',
@@ -338,7 +351,8 @@ async function keepReporting(
   let isFailing = false;
   for (;;) {
     await Promise.all([
-      ...[said.health.look(), said.voters.look()],
+      said.health.look(),
+      said.voters.look(),
       said.ownership === null ? undefined : fitness.look(),
     ]);
     failure.look(said.health.last);
@@ -362,7 +376,9 @@ async function keepCopy(parts: Parts, ownership: Ownership): Promise<never> {
   const kept = new KeptCopy({
     own: openRedis(parts, site.ports.redisOwn),
     copy: openRedis(parts, site.ports.redisPartner),
-    ...{ password: parts.password, clock, log },
+    password: parts.password,
+    clock,
+    log,
   });
   for (;;) {
     const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
@@ -391,7 +407,8 @@ async function main(): Promise<void> {
     ...documents,
     clock,
     log,
-    ...{ password, access: { password } },
+    password,
+    access: { password },
     interface: new LinuxServiceAddress({ interface: node.interface, clock, log }),
   };
   const nextId = createIdSource({ node: own.id, clock, rng: systemRng() });

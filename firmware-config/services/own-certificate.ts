@@ -1,6 +1,6 @@
 /** Certificates of a node's own making, until the hospital puts one of its authority in their place. Pure. */
 import type { NodeDocument } from '../schema/node.js';
-import { getNode, type Site } from '../site-nodes.js';
+import { getNode, type Site } from '../derive/site-nodes.js';
 import type { Command } from './service-spec.js';
 
 export interface OwnCertificate {
@@ -19,7 +19,11 @@ export function makeCertificate(
   const { id, address, serviceAddress } = getNode(site, node.nodeId);
   const services = site.nodes.flatMap((one) => one.serviceAddress ?? []);
   const names = [
-    ...['DNS:localhost', 'DNS:wardline', `DNS:wardline-${id}`, 'IP:127.0.0.1', `IP:${address}`],
+    'DNS:localhost',
+    'DNS:wardline',
+    `DNS:wardline-${id}`,
+    'IP:127.0.0.1',
+    `IP:${address}`,
     ...services.map((one) => `IP:${one}`),
   ];
   const script =

@@ -2,7 +2,7 @@
  * Five hundred phones are registered, as at every desk of a hospital: UDP, TCP and TLS, at both service addresses. A node dies:
  * how soon do phones ring that are called then, and how many more registrations come than usual?
  */
-import type { UaFarm } from '../../ops/lab/ua/ua-farm.js';
+import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { withBenchBox } from '../support/box/bench-box.js';
 import { largeHospital, largeSeats, PASSWORD, type LargeSeat } from '../support/box/large-hospital.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from '../support/box/test-box.js';
@@ -40,7 +40,10 @@ async function plugIn(phones: UaFarm, { extension, node }: LargeSeat, index: num
   const port = protocol === 'tls' ? 5061 : 5060;
   const other: SiteNodeId = node === 'a' ? 'b' : 'a';
   await phones.open({
-    ...{ agent: extension, password: PASSWORD, protocol, rtpEvery: 0 },
+    agent: extension,
+    password: PASSWORD,
+    protocol,
+    rtpEvery: 0,
     address: `10.77.0.${String(100 + (index % PHONE_ADDRESSES))}`,
     server: { address: SERVICE_ADDRESSES[node], port },
     backup: { address: SERVICE_ADDRESSES[other], port },

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { KeptCopy } from '../../cluster/live-state/kept-copy.js';
+import { KeptCopy } from '../../cluster/live-state/retained-replica.js';
 import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
 import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
@@ -79,7 +79,8 @@ for (const [name, open] of IMPLEMENTATIONS) {
       }
       await writing;
       await whenPartnerReads(b, {
-        ...{ earlier: '300', later: '300' },
+        earlier: '300',
+        later: '300',
         ...Object.fromEntries([0, 1, 2, 3, 4].map((filler) => [`filler-${String(filler)}`, '300'])),
       });
     });

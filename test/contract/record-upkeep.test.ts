@@ -1,19 +1,35 @@
 /** What is done about call records that no call control looks after any more, in a real store. */
 import type { SqlValue } from '../../cluster/store/store-port.js';
-import type { CallRow } from '../../cluster/store/plan-call-statements.js';
+import type { CallRow } from '../../cluster/store/cdr/plan-call-statements.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
-import { planCallStatements } from '../../cluster/store/plan-call-statements.js';
-import { RqliteCallRecords } from '../../cluster/store/rqlite-call-records.js';
-import { RqliteRecordUpkeep } from '../../cluster/store/rqlite-record-upkeep.js';
+import { planCallStatements } from '../../cluster/store/cdr/plan-call-statements.js';
+import { RqliteCallRecords } from '../../cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteRecordUpkeep } from '../../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 
 const DEADLINE_MS = 3000;
 const ROW: CallRow = {
-  ...{ call_id: '', node: 'a', generation: 1, revision: 5, direction: 'inbound', caller: '1', dialled: '2' },
-  ...{ department: null, priority: 0, is_emergency: 0, opened_wall_ms: 5, answered_wall_ms: null },
-  ...{ ended_wall_ms: null, waited_ms: null, talked_ms: null, seat: null, call_taker: null },
-  ...{ end_reason: null, mos: null, recording: null },
+  call_id: '',
+  node: 'a',
+  generation: 1,
+  revision: 5,
+  direction: 'inbound',
+  caller: '1',
+  dialled: '2',
+  department: null,
+  priority: 0,
+  is_emergency: 0,
+  opened_wall_ms: 5,
+  answered_wall_ms: null,
+  ended_wall_ms: null,
+  waited_ms: null,
+  talked_ms: null,
+  seat: null,
+  call_taker: null,
+  end_reason: null,
+  mos: null,
+  recording: null,
 };
 
 spec('call records that nobody looks after', { deadlineMs: 60_000 }, (it) => {

@@ -5,10 +5,10 @@
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { examplePin, exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../firmware-config/parse-routing.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
-import { parseTelephony } from '../../firmware-config/parse-telephony.js';
-import type { CallReport } from '../../ops/lab/ua/ua-call.js';
+import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
+import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';
 import { PanelClient } from '../support/panel/panel-client.js';
@@ -30,8 +30,15 @@ const CALLERS = { patient: '1380', ambulance: '1390', donor: '1370', complainer:
 const DIGITS = '0012';
 /** No phone has them. */
 const TONES = {
-  ...{ readyOk: 2400, closed: 2500, maxWait: 2600, greeting: 2700 },
-  ...{ position: 2800, 'number-1': 2900, 'number-2': 3000, 'wait-1': 3100, 'wait-2': 3200 },
+  readyOk: 2400,
+  closed: 2500,
+  maxWait: 2600,
+  greeting: 2700,
+  position: 2800,
+  'number-1': 2900,
+  'number-2': 3000,
+  'wait-1': 3100,
+  'wait-2': 3200,
 };
 type Prompt = keyof typeof TONES;
 const PROMPTS = new Map(Object.entries(TONES).map(([prompt, hz]) => [hz, prompt as Prompt]));
@@ -44,7 +51,10 @@ function documents() {
   const names = { zh: '门诊', en: 'Clinic' };
   const never = { weekly: [], exceptions: [] };
   const line = (of: keyof typeof LINES, departmentId: string, skills: readonly string[] = []) => ({
-    ...{ id: of, number: `+86106512${LINES[of]}`, departmentId, skills },
+    id: of,
+    number: `+86106512${LINES[of]}`,
+    departmentId,
+    skills,
   });
   const routing = parseRouting({
     ...exampleRouting,
@@ -56,7 +66,9 @@ function documents() {
     numbers: [
       ...exampleRouting.numbers,
       line('english', 'reception', ['english']),
-      ...[line('fever', 'fever-clinic'), line('travel', 'travel'), line('dental', 'dental')],
+      line('fever', 'fever-clinic'),
+      line('travel', 'travel'),
+      line('dental', 'dental'),
     ],
     callers: [
       { id: 'ambulance', number: `+86${CALLERS.ambulance}*`, priority: 5 },
@@ -81,7 +93,8 @@ function documents() {
       { departmentId: 'fever-clinic', strategy: 'ringAll', ringMs: WAIT_MS, maxWaitMs: WAIT_MS },
     ],
     dispatch: { ageingMs: WAIT_MS },
-    ...{ prompts: { languageOrder: ['zh'] }, testCallsEverySeconds: 0 },
+    prompts: { languageOrder: ['zh'] },
+    testCallsEverySeconds: 0,
   };
   return { routing, telephony: parseTelephony(telephony, { routing, site }) };
 }

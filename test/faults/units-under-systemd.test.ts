@@ -4,9 +4,9 @@
  */
 import { RealClock } from '../../cluster/base/clock.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { liveStateFiles } from '../../firmware-config/live-state-files.js';
-import { parseNode } from '../../firmware-config/parse-node.js';
-import { parseSite } from '../../firmware-config/parse-site.js';
+import { liveStateFiles } from '../../firmware-config/paths/live-state-files.js';
+import { parseNode } from '../../firmware-config/load/parse-node.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { renderNode, type RenderedFile } from '../../firmware-config/render/render-node.js';
 import { renderSystem } from '../../firmware-config/render/render-system.js';
 import {
@@ -44,7 +44,11 @@ function renderFragile(): readonly RenderedFile[] {
   const command = ['sh', '-c', 'test -e /run/whole && exec sleep 1000'] as const;
   const limits = { restartsMax: 1, restartsWindowSeconds: 1 };
   const fragile = {
-    ...{ ...spec, ...limits, command, name: 'fragile', prepare: [] },
+    ...spec,
+    ...limits,
+    command,
+    name: 'fragile',
+    prepare: [],
     readiness: 'started' as const,
   };
   const units = [

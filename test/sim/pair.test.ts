@@ -1,5 +1,5 @@
 /** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/pair-random.test.ts draws new seeds. */
-import type { CallControl } from '../../appliance/call-control.js';
+import type { CallControl } from '../../appliance/call-control/call-control.js';
 import { seededRng } from '../../cluster/base/rng.js';
 import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';
 import { assert, spec } from '../support/spec.js';

@@ -8,8 +8,8 @@ import type {
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
-} from '../../../cluster/store/call-record-port.js';
-import type { CallbackReadPort } from '../../../cluster/store/callback-read-port.js';
+} from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
 import {
   PLACING_STEPS,
   type CallFilter,
@@ -21,11 +21,21 @@ import {
   type RecordedStep,
   type RecordedTrigger,
   type TriggerFilter,
-} from '../../../cluster/store/call-record-read-port.js';
+} from '../../../cluster/store/cdr/cdr-read-port.js';
 
 const UNKNOWN = {
-  ...{ department: null, priority: 0, isEmergency: false, answeredWallMs: null, seat: null, callTaker: null },
-  ...{ recording: null, endedWallMs: null, waitedMs: null, talkedMs: null, endReason: null, mos: null },
+  department: null,
+  priority: 0,
+  isEmergency: false,
+  answeredWallMs: null,
+  seat: null,
+  callTaker: null,
+  recording: null,
+  endedWallMs: null,
+  waitedMs: null,
+  talkedMs: null,
+  endReason: null,
+  mos: null,
   disposition: null,
 };
 
@@ -72,8 +82,11 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     const answeredMs = call.answeredWallMs ?? endedWallMs;
     this.#calls.set(callId, {
       ...call,
-      ...{ endedWallMs, endReason: reason, mos: mos ?? null },
-      ...{ waitedMs: answeredMs - call.openedWallMs, talkedMs: endedWallMs - answeredMs },
+      endedWallMs,
+      endReason: reason,
+      mos: mos ?? null,
+      waitedMs: answeredMs - call.openedWallMs,
+      talkedMs: endedWallMs - answeredMs,
     });
     this.step(callId, { kind: 'ended', detail: { reason } });
   }
@@ -153,7 +166,8 @@ export class FakeCallRecords implements CallRecordPort, CallRecordReadPort, Call
     const steps = this.#steps.filter((step) => step.callId === callId);
     const triggers = this.#triggers.filter((trigger) => trigger.callId === callId);
     return Promise.resolve({
-      ...{ call, triggers },
+      call,
+      triggers,
       steps: steps.map(({ kind, detail, node, wallMs }) => ({ kind, detail, node, wallMs })),
     });
   }

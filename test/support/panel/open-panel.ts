@@ -9,22 +9,22 @@ import type {
   CallHistory,
   CallRecord,
   CallRecordReadPort,
-} from '../../../cluster/store/call-record-read-port.js';
-import type { AccountRecord } from '../../../cluster/store/identity-port.js';
+} from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/parse-site.js';
-import type { Site } from '../../../firmware-config/site-nodes.js';
-import { IdentityBook } from '../../../web-admin/identity/identity-book.js';
-import { Identity, type House } from '../../../web-admin/identity/identity.js';
-import type { PasskeysPort } from '../../../web-admin/identity/passkeys.js';
-import type { PasswordsPort } from '../../../web-admin/identity/passwords.js';
-import { SessionTokens } from '../../../web-admin/identity/session-tokens.js';
-import { LiveWatch, type OrdersPort, type PeersPort } from '../../../web-admin/live/live-watch.js';
-import type { NodeSnapshot } from '../../../web-admin/live/node-snapshot.js';
-import type { PromptsPort } from '../../../web-admin/prompts/prompt-port.js';
-import { PublicKeys } from '../../../web-admin/panel-keys.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import { IdentityBook } from '../../../web-admin/auth/identity-cache.js';
+import { Identity, type House } from '../../../web-admin/auth/identity.js';
+import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
+import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
+import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
+import { LiveWatch, type OrdersPort, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
+import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
+import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
+import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
 import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
-import type { NodeStatus, StatusSourcePort } from '../../../web-admin/status-source.js';
+import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 
 export const NODE = { id: 'a', place: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
@@ -104,10 +104,18 @@ const NO_PROMPTS: PromptsPort = {
 
 export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
   status: { calls: 0, opened: 0, waiting: 0, seatsReady: 0, isMediaReachable: true },
-  ...{ calls: [], seats: [], trunks: [], queue: [], routingDryRun: null },
+  calls: [],
+  seats: [],
+  trunks: [],
+  queue: [],
+  routingDryRun: null,
   directory: {
     departments: [{ id: 'reception', names: { zh: '总机', en: 'Reception' } }],
-    ...{ seats: [], callTakers: [], trunks: [], reasons: [], dispositions: [] },
+    seats: [],
+    callTakers: [],
+    trunks: [],
+    reasons: [],
+    dispositions: [],
   },
 };
 
@@ -128,7 +136,8 @@ function makeIdentity(
   const tokens = new SessionTokens({
     clock,
     keys: {
-      ...{ nodeId, privateKey },
+      nodeId,
+      privateKey,
       publicKeyOf: (id) => {
         const pem = book.findNode(id)?.tokenKey;
         return pem === undefined ? undefined : publicKeys.read(pem);
@@ -137,13 +146,19 @@ function makeIdentity(
   });
   const firstCode = { isRight: (given: string) => given === FIRST_CODE };
   return new Identity({
-    ...{ node: nodeId, siteId: 'box', book, store, journal: store, tokens, firstCode, clock, rng },
-    ...{
-      passwords: plainPasswords,
-      passkeys: setup.passkeys ?? noPasskeys,
-      house: setup.house ?? { settings: {} },
-      nextId: createIdSource({ node: nodeId, clock, rng }),
-    },
+    node: nodeId,
+    siteId: 'box',
+    book,
+    store,
+    journal: store,
+    tokens,
+    firstCode,
+    clock,
+    rng,
+    passwords: plainPasswords,
+    passkeys: setup.passkeys ?? noPasskeys,
+    house: setup.house ?? { settings: {} },
+    nextId: createIdSource({ node: nodeId, clock, rng }),
   });
 }
 
@@ -196,8 +211,12 @@ async function logInAs(
   const { store, book, tokens, clock } = identity.options;
   const account: AccountRecord = {
     ...identity.newRecord({
-      ...{ name: `someone-${String(book.accounts.length)}`, displayName: 'Someone', roles, departments },
-      ...{ passwordHash: 'plain a long password', by: 'test' },
+      name: `someone-${String(book.accounts.length)}`,
+      displayName: 'Someone',
+      roles,
+      departments,
+      passwordHash: 'plain a long password',
+      by: 'test',
     }),
     totpKey: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ',
   };
@@ -214,8 +233,13 @@ function optionsOf(site: Site, nodeId: string): PanelOptions {
     node: NODE,
     homes: new Map([['127.0.0.1', 'a']]),
     settings: {
-      ...{ siteId: 'box', layout: 'pair+dr', zone: 'Asia/Shanghai', node: nodeId, version: '0.0.0' },
-      ...{ ports: site.ports, advertIntervalMs: 30 },
+      siteId: 'box',
+      layout: 'pair+dr',
+      zone: 'Asia/Shanghai',
+      node: nodeId,
+      version: '0.0.0',
+      ports: site.ports,
+      advertIntervalMs: 30,
     },
   };
 }
@@ -251,7 +275,13 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const [filters, records]: [CallFilter[], KnownCall[]] = [[], []];
   const server = buildServer(
     {
-      ...{ status, identity, live, orders, peers, clock, log },
+      status,
+      identity,
+      live,
+      orders,
+      peers,
+      clock,
+      log,
       records: makeRecords(records, filters),
       prompts,
     },
@@ -262,7 +292,16 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     },
   );
   return {
-    ...{ server, identity, live, store, clock, logged, orders: asked, answers, filters, records },
+    server,
+    identity,
+    live,
+    store,
+    clock,
+    logged,
+    orders: asked,
+    answers,
+    filters,
+    records,
     logIn: (roles, departments = []) => logInAs(identity, roles, departments),
     headers: (cookie) => ({ 'x-wardline': '1', ...(cookie === undefined ? {} : { cookie }) }),
   };

@@ -1,7 +1,7 @@
 /** A passkey without a device (WebAuthn level 2, sections 6.1 and 7): a key that signs what a browser would have signed. */
 import { createHash, createSign, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
-import type { Place } from '../../../web-admin/identity/passkeys.js';
+import type { Place } from '../../../web-admin/auth/passkeys.js';
 
 const PRESENT = 0x01;
 const VERIFIED = 0x04;
@@ -28,7 +28,10 @@ export class SoftwareAuthenticator {
     length.writeUInt16BE(this.#id.length);
     const authData = Buffer.concat([
       this.#data(place, this.#flags | HAS_KEY),
-      ...[Buffer.alloc(16), length, this.#id, this.#coseKey()],
+      Buffer.alloc(16),
+      length,
+      this.#id,
+      this.#coseKey(),
     ]);
     const attestation = new Map<string, unknown>([
       ['fmt', 'none'],
@@ -64,11 +67,9 @@ export class SoftwareAuthenticator {
     const { x = '', y = '' } = this.#publicKey.export({ format: 'jwk' });
     const bytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64url'));
     const key = new Map<number, unknown>([
-      ...([
-        [1, 2],
-        [3, -7],
-        [-1, 1],
-      ] as const),
+      [1, 2],
+      [3, -7],
+      [-1, 1],
       [-2, bytes(x)],
       [-3, bytes(y)],
     ]);

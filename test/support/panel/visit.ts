@@ -1,5 +1,5 @@
 /** What a browser does with a panel without a network: it sends what it has been given, and keeps the cookies. */
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/identity/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { OpenedPanel } from './open-panel.js';
 
 export interface Answer {
@@ -41,7 +41,9 @@ export async function post(panel: OpenedPanel, url: string, payload?: object, co
   const method = payload === undefined && url === '/api/session' ? 'GET' : 'POST';
   const headers = { ...panel.headers(cookie === '' ? undefined : cookie), host: HOST };
   const answer = await panel.server.inject({
-    ...{ method, url, headers },
+    method,
+    url,
+    headers,
     ...(payload === undefined ? {} : { payload }),
   });
   return { status: answer.statusCode, cookie: keep(cookie, answer.cookies), body: answer.json() };

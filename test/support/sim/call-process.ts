@@ -1,19 +1,20 @@
-/** Call control of one node with everything of the product that decides, in the order of appliance/main.ts. */
-import { adoptCalls } from '../../../appliance/adopt-calls.js';
-import { CallControl, type CallObserver } from '../../../appliance/call-control.js';
-import type { MediaLeg, MediaPort } from '../../../appliance/call/media-port.js';
-import type { Holding } from '../../../appliance/own-generation.js';
-import { closeLeftOver, restoreFacts } from '../../../appliance/past-process.js';
-import type { PartnerLink } from '../../../appliance/partner.js';
-import { PromptFiles } from '../../../appliance/prompt-files.js';
-import { Takeover, type EnginePort } from '../../../appliance/takeover.js';
+/** Call control of one node with everything of the product that decides, in the order of appliance/call-control/main.ts. */
+import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
+import { CallControl } from '../../../appliance/call-control/call-control.js';
+import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
+import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
+import { closeLeftOver, restoreFacts } from '../../../appliance/call-control/failover/restart-recovery.js';
+import type { PartnerLink } from '../../../appliance/call-control/replication/partner-sync.js';
+import { PromptFiles } from '../../../appliance/call-control/prompts/prompt-resolver.js';
+import { Takeover, type EnginePort } from '../../../appliance/call-control/failover/takeover.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
-import type { LiveFactsPort } from '../../../cluster/live-state/live-facts-port.js';
-import { dispatchSettingsOf } from '../../../firmware-config/dispatch-settings.js';
+import type { LiveFactsPort } from '../../../cluster/live-state/live-records-port.js';
+import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import type { CallDocuments } from '../../../firmware-config/render/render-node.js';
 import type { ProcessClock } from './process-clock.js';
 import type { SignallingModel } from './sip-model.js';
+import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'simulation', level: 'silent' });
 const LOOK_EVERY_MS = 50;
@@ -116,26 +117,26 @@ export class CallProcess {
     this.#options = options;
     const { node, partner, documents, link, clock, rng, facts, observer } = options;
     this.control = new CallControl({
-      ...{ node, partner: { id: partner, link }, serviceAddresses: options.serviceAddresses },
-      ...{ ...documents, dispatch: dispatchOf(documents), media: mediaOf(options, this.#media) },
-      ...{
-        signalling: options.signalling,
-        prompts: new PromptFiles('/prompts', () => ['zh']),
-        observer,
-        facts,
-      },
-      ...{
-        nextCallId: options.nextCallId,
-        onCopies: () => undefined,
-        ports: { sip: 5060, sipTls: 5061 },
-        isStandby: false,
-        credentialsOf: () => undefined,
-        isIsland: () => Promise.resolve(false),
-        isFenced: () => false,
-        clock,
-        rng,
-        log,
-      },
+      node,
+      partner: { id: partner, link },
+      serviceAddresses: options.serviceAddresses,
+      ...documents,
+      dispatch: dispatchOf(documents),
+      media: mediaOf(options, this.#media),
+      signalling: options.signalling,
+      prompts: new PromptFiles('/prompts', () => ['zh']),
+      observer,
+      facts,
+      nextCallId: options.nextCallId,
+      onCopies: () => undefined,
+      ports: { sip: 5060, sipTls: 5061 },
+      isStandby: false,
+      credentialsOf: () => undefined,
+      isIsland: () => Promise.resolve(false),
+      isFenced: () => false,
+      clock,
+      rng,
+      log,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
     });
   }
@@ -152,7 +153,11 @@ export class CallProcess {
     const { node, signalling, engine, facts, partnerFacts, clock, disguise } = this.#options;
     control.start();
     const past = restoreFacts({
-      ...{ node, facts, control, clock, log },
+      node,
+      facts,
+      control,
+      clock,
+      log,
       holdings: () => Promise.resolve(this.#options.holders()),
     });
     await past;
@@ -161,22 +166,25 @@ export class CallProcess {
       adoptCalls(known, { control, signalling, clock, log, homes: known.homes, moved: known.outdated.calls }),
     );
     const takeover = new Takeover({
-      ...{ node, control: disguise?.(control) ?? control, signalling, engine, facts, partnerFacts },
-      ...{
-        media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
-        counters: {
-          compare: (calls, _isPlanned, onLost) => {
-            onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
-            return Promise.resolve();
-          },
+      node,
+      control: disguise?.(control) ?? control,
+      signalling,
+      engine,
+      facts,
+      partnerFacts,
+      media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
+      counters: {
+        compare: (calls, _isPlanned, onLost) => {
+          onLost(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
+          return Promise.resolve();
         },
-        before: adopted,
-        partner: undefined,
-        onTaken: () => undefined,
-        journal: { audit: () => undefined },
-        clock,
-        log,
       },
+      before: adopted,
+      partner: undefined,
+      onTaken: () => undefined,
+      journal: { audit: () => undefined },
+      clock,
+      log,
     });
     await takeover.restore();
     const records = {

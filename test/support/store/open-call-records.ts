@@ -5,9 +5,12 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import { BatchingWriter } from '../../../cluster/store/batching-writer.js';
 import { DiskJournalFiles } from '../../../cluster/store/journal-files.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { OutboxCallRecords } from '../../../cluster/store/outbox-call-records.js';
+import { OutboxCallRecords } from '../../../cluster/store/cdr/outbox-cdrs.js';
 import { Outbox } from '../../../cluster/store/outbox.js';
-import { combineCallStatements, planCallStatements } from '../../../cluster/store/plan-call-statements.js';
+import {
+  combineCallStatements,
+  planCallStatements,
+} from '../../../cluster/store/cdr/plan-call-statements.js';
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 
@@ -31,7 +34,13 @@ export async function openCallRecords(options: {
     await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: 2000 });
   };
   const writer = new BatchingWriter({
-    ...{ outbox, store, migrate, clock, rng, log, delayMsMax: 500 },
+    outbox,
+    store,
+    migrate,
+    clock,
+    rng,
+    log,
+    delayMsMax: 500,
     plan: planCallStatements,
     combine: combineCallStatements,
     refused: new RefusedFile(files),

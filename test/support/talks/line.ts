@@ -1,10 +1,10 @@
 /** One leg of a telephone that is told of it without SIP, and sends and hears real RTP. */
-import type { RunningCall } from '../../../appliance/running-call.js';
+import type { RunningCall } from '../../../appliance/call-control/calls/call-session.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
-import type { MediaTicker } from '../../../ops/lab/ua/media-ticker.js';
-import { UaMedia } from '../../../ops/lab/ua/ua-media.js';
+import type { MediaTicker } from '../../../ops/softphone/media-ticker.js';
+import { UaMedia } from '../../../ops/softphone/ua-media.js';
 import { ADDRESS } from './own-relay.js';
 
 export interface Telephone {
@@ -81,15 +81,18 @@ export class Line {
     const { clock, rng, ticker } = this.#options;
     const { hz, isSecure, hasToneKeys = false, firstSequence } = telephone;
     const media = new UaMedia({
-      ...{
-        address: ADDRESS,
-        codecs: codecs ?? telephone.codecs,
-        isSecure,
-        hz,
-        rtpEvery: 1,
-        firstSequence,
-      },
-      ...{ hasToneKeys, loseEvery: 0, rtcpEveryMs: 0, clock, rng, onKey: () => undefined },
+      address: ADDRESS,
+      codecs: codecs ?? telephone.codecs,
+      isSecure,
+      hz,
+      rtpEvery: 1,
+      firstSequence,
+      hasToneKeys,
+      loseEvery: 0,
+      rtcpEveryMs: 0,
+      clock,
+      rng,
+      onKey: () => undefined,
     });
     ticker.add(media.rtp);
     return media;

@@ -8,9 +8,9 @@ import { seededRng } from '../../../../../cluster/base/rng.js';
 import type { ContinuityPort } from '../../../../../appliance/sip-engine/continuity/continuity-port.js';
 import type { EngineSettings } from '../../../../../appliance/sip-engine/engine/engine-context.js';
 import { LocalIdentities } from '../../../../../appliance/sip-engine/engine/local-identity.js';
-import type { ResolvedTarget } from '../../../../../appliance/sip-engine/engine/outbound-routes.js';
+import type { ResolvedTarget } from '../../../../../appliance/sip-engine/engine/uac/outbound-routes.js';
 import { SipEngine } from '../../../../../appliance/sip-engine/engine/sip-engine.js';
-import type { Identify, RequestGate } from '../../../../../appliance/sip-engine/engine/new-requests.js';
+import type { Identify, RequestGate } from '../../../../../appliance/sip-engine/engine/uas/new-requests.js';
 import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
 import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
 import type { SipFlow, SipProtocol } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
@@ -37,7 +37,11 @@ const SETTINGS: EngineSettings = {
 
 function listensOf(address: string, addressId: string) {
   return (['udp', 'tcp'] as const).map((protocol) => ({
-    ...{ protocol, address, addressId, port: 5060, localNets: [] },
+    protocol,
+    address,
+    addressId,
+    port: 5060,
+    localNets: [],
   }));
 }
 
@@ -139,8 +143,12 @@ export class EngineBench {
   phone(user: string, host: number, changes: Partial<SipFlow> = {}): VirtualPhone {
     const protocol = changes.protocol ?? 'udp';
     const flow: SipFlow = {
-      ...{ protocol, isReliable: protocol !== 'udp', localAddress: ADDRESS_A, localPort: 5060 },
-      ...{ remoteAddress: `10.77.1.${String(host)}`, remotePort: 5060 },
+      protocol,
+      isReliable: protocol !== 'udp',
+      localAddress: ADDRESS_A,
+      localPort: 5060,
+      remoteAddress: `10.77.1.${String(host)}`,
+      remotePort: 5060,
       ...changes,
     };
     if (flow.connectionId !== undefined) this.connections.add(flow.connectionId);
@@ -200,8 +208,12 @@ export class EngineBench {
     if (target.protocol === 'tls' && !this.#hasTls) return undefined;
     return {
       ...(serverName === undefined ? {} : { serverName }),
-      ...{ protocol: target.protocol, isReliable: target.protocol !== 'udp', localAddress: from },
-      ...{ localPort: 5060, remoteAddress: target.address, remotePort: target.port },
+      protocol: target.protocol,
+      isReliable: target.protocol !== 'udp',
+      localAddress: from,
+      localPort: 5060,
+      remoteAddress: target.address,
+      remotePort: target.port,
     };
   }
 
