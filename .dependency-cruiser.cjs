@@ -49,6 +49,7 @@ const CALL_CONTROL_CLASS = `${CALL_CONTROL}call-control[.]ts$`;
 const CALL_CONTROL_CLASS_USERS = ['replication', 'failover', 'api'];
 const PURE = '^(appliance|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
+const MESSAGES = '^web-admin/features/[^/]+/messages[.](en|zh)[.]ts$';
 /** A port's file is named after it: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
@@ -249,7 +250,7 @@ module.exports = {
         'Browser code imports only types from the server; code that both run belongs in a model/ folder.',
       severity: 'error',
       from: { path: BROWSER },
-      to: { path: ROOMS, pathNot: [BROWSER, PURE, SCHEMA], dependencyTypesNot: TYPES_ONLY },
+      to: { path: ROOMS, pathNot: [BROWSER, MESSAGES, PURE, SCHEMA], dependencyTypesNot: TYPES_ONLY },
     },
     {
       name: 'server-imports-no-browser',

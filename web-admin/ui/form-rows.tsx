@@ -3,7 +3,7 @@ import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Form } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from './i18n.tsx';
-import type { TextKey } from './texts-zh.ts';
+import type { TextKey } from './messages.ts';
 
 export function FormRows(props: {
   readonly name: string;

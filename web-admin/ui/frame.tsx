@@ -32,7 +32,7 @@ import { fetched, PageGuard } from './page-guard.tsx';
 import { goTo, useRoute } from './route.ts';
 import { hasRole, useSite } from './site-context.ts';
 import { StillPicture } from './stale-overlay.tsx';
-import type { TextKey } from './texts-zh.ts';
+import type { TextKey } from './messages.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';

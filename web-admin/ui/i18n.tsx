@@ -1,8 +1,7 @@
 /** Texts in Chinese first, and in English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
 import { fixInChinese } from '../http/model/fixes-zh.ts';
-import { en } from './texts-en.ts';
-import { zh, type TextKey } from './texts-zh.ts';
+import { en, zh, type TextKey } from './messages.ts';
 
 export type Language = 'zh' | 'en';
 export type Texts = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;

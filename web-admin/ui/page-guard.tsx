@@ -3,7 +3,7 @@ import { Alert, Button } from 'antd';
 import { Component, lazy, useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { hasBegun } from './unsaved-input.ts';
 import { useTexts } from './i18n.tsx';
-import type { TextKey } from './texts-zh.ts';
+import type { TextKey } from './messages.ts';
 
 const LOOK_MS = 2000;
 

@@ -1,5 +1,5 @@
 /** Speaks as the pages do, without a page. */
-import type { TextKey } from '../../../web-admin/ui/texts-zh.js';
+import type { TextKey } from '../../../web-admin/ui/messages.js';
 import type { Speech } from '../../../web-admin/features/calls/model/describe-call.js';
 
 /** @param names of departments, seats and call-takers, by their ids */

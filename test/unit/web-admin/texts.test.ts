@@ -7,11 +7,12 @@ import { clusterErrors } from '../../../cluster/errors.js';
 import { configErrors } from '../../../firmware-config/errors.js';
 import { panelErrors } from '../../../web-admin/errors.js';
 import { APPROVAL_KINDS } from '../../../web-admin/auth/model/approval-actions.js';
+import { en, zh, type TextKey } from '../../../web-admin/ui/messages.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
-const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/ui/texts-${language}.ts`));
+const TEXTS = [zh, en];
 
 /** Said where a program is started, or kept inside of it: nobody at a page meets them. */
 const NOT_AT_A_PAGE =
@@ -28,7 +29,7 @@ function wordsOf(path: string, start: string): readonly string[] {
 
 function hasTexts(prefix: string, words: readonly string[]): void {
   assert.ok(words.length > 5, `${prefix}: ${words.join(', ')}`);
-  const missing = words.filter((word) => !TEXTS.every((text) => text.includes(`'${prefix}.${word}':`)));
+  const missing = words.filter((word) => !TEXTS.every((text) => Object.hasOwn(text, `${prefix}.${word}`)));
   assert.equal(missing, []);
 }
 
@@ -51,7 +52,7 @@ spec('the words of the machine', (it) => {
 
   it('have texts: what two persons decide on', () => {
     const missing = APPROVAL_KINDS.filter(
-      (kind) => !TEXTS.every((text) => text.includes(`'approvalAction.${kind}':`)),
+      (kind) => !TEXTS.every((text) => Object.hasOwn(text, `approvalAction.${kind}`)),
     );
     assert.equal(missing, []);
   });
@@ -64,5 +65,25 @@ spec('the words of the machine', (it) => {
       ...read(file).matchAll(/(?:audit\([^']*|orderOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
     ]);
     hasTexts('audit', [...new Set(actions.map(([, word = '']) => word))]);
+  });
+});
+
+spec('the message files', (it) => {
+  it('are all combined, and no key is defined in two of them', () => {
+    const keys = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('messages.zh.ts'))
+      .flatMap((path) => [...read(`web-admin/${path}`).matchAll(/^ {2}'([^']+)':/gm)])
+      .map(([, key = '']) => key);
+    assert.equal(keys.toSorted(), Object.keys(zh).toSorted());
+  });
+
+  it('use the same placeholders in both languages', () => {
+    const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].toSorted().join();
+    // English error texts may show the server's message, which has no Chinese counterpart.
+    const keys = (Object.keys(zh) as TextKey[]).filter((key) => !en[key].includes('{message}'));
+    assert.equal(
+      keys.filter((key) => placeholdersOf(zh[key]) !== placeholdersOf(en[key])),
+      [],
+    );
   });
 });

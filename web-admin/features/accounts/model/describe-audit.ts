@@ -1,5 +1,5 @@
 /** What an entry of the audit says besides who has done what, told as people speak. Pure. */
-import type { TextKey } from '../../../ui/texts-zh.js';
+import type { TextKey } from '../../../ui/messages.js';
 import type { Speech } from '../../calls/model/describe-call.js';
 
 type Detail = Readonly<Record<string, string>>;

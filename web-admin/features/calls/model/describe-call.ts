@@ -1,7 +1,7 @@
 /** What happened to a call, told as people speak: the steps of its record, and what keys, words and people did. Pure. */
 import type { RecordedStep, RecordedTrigger } from '../../../../cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '../api.js';
-import type { TextKey } from '../../../ui/texts-zh.js';
+import type { TextKey } from '../../../ui/messages.js';
 
 /** Who tells it: in one language, with the names of one site. */
 export interface Speech {

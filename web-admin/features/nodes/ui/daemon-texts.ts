@@ -1,6 +1,6 @@
 /** What the node service says of a daemon, in the language of the page; what is not known here is shown as it was said. */
 import type { Texts } from '../../../ui/i18n.tsx';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 
 const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
   [/^partner follows$/, 'daemonDetail.partnerFollows'],

@@ -5,7 +5,7 @@ import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { readTimes, timesText, type Row, type Times } from '../model/edit-routing.ts';
 import { FormRows } from '../../../ui/form-rows.tsx';
 import { useSpoken, useTexts } from '../../../ui/i18n.tsx';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 
 const DAYS = [1, 2, 3, 4, 5, 6, 7];
 const WORKDAYS = DAYS.slice(0, 5);

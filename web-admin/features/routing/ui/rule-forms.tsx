@@ -6,7 +6,7 @@ import { completeRow, nextId, type Row, type RowProblem, type Section } from '..
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { fixText, useSpoken, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 import { DepartmentFields, placeOf, readDepartment, showDepartment } from './department-form.tsx';
 
 /** As the schema wants it (firmware-config/schema/routing.ts), so that most mistakes are said while one types. */

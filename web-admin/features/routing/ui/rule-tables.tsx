@@ -11,7 +11,7 @@ import {
   type Section,
 } from '../model/edit-routing.ts';
 import { useSpoken, type Language, type Texts } from '../../../ui/i18n.tsx';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 
 interface Say {
   readonly t: Texts;

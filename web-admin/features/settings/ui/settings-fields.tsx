@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { LIMITS, type Limited } from '../model/settings-limits.ts';
 import { FormRows } from '../../../ui/form-rows.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 
 interface FieldProps {
   readonly name: readonly (string | number)[];

@@ -1,5 +1,4 @@
-import { en } from '../../../../../../web-admin/ui/texts-en.js';
-import { zh, type TextKey } from '../../../../../../web-admin/ui/texts-zh.js';
+import { en, zh, type TextKey } from '../../../../../../web-admin/ui/messages.js';
 import { tellAudit } from '../../../../../../web-admin/features/accounts/model/describe-audit.js';
 import { speakIn } from '../../../../../support/panel/speak-in.js';
 import { assert, spec } from '../../../../../support/spec.js';

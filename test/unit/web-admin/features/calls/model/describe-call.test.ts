@@ -1,7 +1,6 @@
 import type { RecordedStep, RecordedTrigger } from '../../../../../../cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '../../../../../../web-admin/features/calls/api.js';
-import { en } from '../../../../../../web-admin/ui/texts-en.js';
-import { zh } from '../../../../../../web-admin/ui/texts-zh.js';
+import { en, zh } from '../../../../../../web-admin/ui/messages.js';
 import {
   findTold,
   tellComplaint,

@@ -1,4 +1,4 @@
-import { en } from '../../../../../../web-admin/ui/texts-en.js';
+import { en } from '../../../../../../web-admin/ui/messages.js';
 import {
   tellTrial,
   type Trial,

@@ -1,0 +1,34 @@
+/** English UI text for login and initial setup. */
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
+  'login.title': 'Log in',
+  'login.name': 'Username',
+  'login.nameNeeded': 'Enter your username',
+  'login.password': 'Password',
+  'login.passwordNeeded': 'Enter your password',
+  'login.next': 'Next',
+  'login.or': 'or',
+
+  'first.title': 'Initial setup',
+  'first.intro':
+    'This site has no accounts yet. Enter the one-time setup code to create the first administrator.',
+  'first.code': 'One-time setup code',
+  'first.codeHelp': 'Shown at startup and in the log of every node',
+  'first.displayName': 'Display name',
+  'first.passwordHelp': 'At least 12 characters',
+  'first.make': 'Create account',
+
+  'given.intro': 'Your password was set by an administrator. Change it to continue.',
+
+  'second.title': 'Two-factor check',
+  'second.enrol':
+    'Scan the QR code with an authenticator app, then enter the 6-digit code. If the app already has an entry for this account, delete it first.',
+  'second.picture': 'QR code for the authenticator app. You can also enter the key next to it manually.',
+  'second.over': 'Verification timed out after five minutes. Log in again.',
+  'second.back': 'Use another account',
+  'second.code': '6-digit verification code',
+  'second.codeNeeded': 'Enter the 6-digit code',
+  'second.finish': 'Log in',
+  'second.passkey': 'Use a passkey',
+};

@@ -1,0 +1,30 @@
+/** Chinese UI text for login and initial setup. */
+export const zh = {
+  'login.title': '登录',
+  'login.name': '用户名',
+  'login.nameNeeded': '请输入用户名',
+  'login.password': '密码',
+  'login.passwordNeeded': '请输入密码',
+  'login.next': '下一步',
+  'login.or': '或',
+
+  'first.title': '初始化',
+  'first.intro': '本站点尚无账号。请输入一次性初始化码，创建首个管理员账号。',
+  'first.code': '一次性初始化码',
+  'first.codeHelp': '见任一节点的启动输出或日志',
+  'first.displayName': '姓名',
+  'first.passwordHelp': '至少 12 个字符',
+  'first.make': '创建账号',
+
+  'given.intro': '当前密码由管理员设置，请修改密码后继续。',
+
+  'second.title': '双因素认证',
+  'second.enrol': '请使用身份验证器扫描二维码，并输入 6 位动态验证码。如验证器中已有此账号，请先删除。',
+  'second.picture': '身份验证器二维码，也可手动输入旁边的密钥',
+  'second.over': '验证超时（5 分钟），请重新登录。',
+  'second.back': '切换账号',
+  'second.code': '6 位动态验证码',
+  'second.codeNeeded': '请输入 6 位动态验证码',
+  'second.finish': '登录',
+  'second.passkey': '使用通行密钥',
+};

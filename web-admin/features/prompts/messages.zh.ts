@@ -1,0 +1,26 @@
+/** Chinese UI text for voice prompts. */
+export const zh = {
+  'prompt.help': '可上传自定义录音替换提示音。音频最长 2 分钟，将自动转换为电话音质，从下一通来电起生效。',
+  'prompt.language': '语言',
+  'prompt.length': '时长',
+  'prompt.listen': '试听',
+  'prompt.none': '暂无提示音',
+  'prompt.text': '播报内容',
+  'prompt.music': '等待音乐',
+  'prompt.heard': '当前音源',
+  'prompt.builtIn': '系统默认',
+  'prompt.recording': '自定义录音',
+  'prompt.awaited': '尚未同步到节点 {node}',
+  'prompt.replace': '替换',
+  'prompt.replaced': '已替换，从下一通来电起生效',
+  'prompt.reset': '恢复默认',
+  'prompt.resetSure': '确定恢复默认提示音？',
+  'prompt.resetDone': '已恢复默认提示音',
+  'prompt.unreadable': '无法识别该音频文件，请转换为 WAV 或 MP3 后重新上传。原提示音未更改。',
+  'prompt.tooLong': '录音超过 2 分钟，请剪辑后重新上传。原提示音未更改。',
+  'prompt.silent': '录音没有声音，请检查麦克风后重新录制。原提示音未更改。',
+
+  'promptLanguage.zh-CN': '中文',
+  'promptLanguage.en': '英文',
+  'promptLanguage.music': '音乐',
+};

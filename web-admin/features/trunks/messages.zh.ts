@@ -1,0 +1,37 @@
+/** Chinese UI text for trunks and test calls. */
+export const zh = {
+  'trunk.name': '中继',
+  'trunk.backupFor': '{trunk} 的备用中继',
+  'trunk.unknown': '未知',
+  'trunk.notAsked': '未检测',
+  'trunk.up': '正常',
+  'trunk.down': '不可达',
+  'trunk.carrier': 'SIP 服务器',
+  'trunk.registration': '注册状态',
+  'trunk.notNeeded': '无需注册',
+  'trunk.notTried': '待注册',
+  'trunk.lines': '并发数',
+  'trunk.callerId': '外显号码',
+  'trunk.drWay': '灾备切换方式',
+
+  'drWay.registers': '灾备站点注册',
+  'drWay.overflow': '运营商溢出',
+  'drWay.manual': '人工切换',
+
+  'test.title': '急救号码拨测',
+  'test.number': '号码',
+  'test.outcome': '最近结果',
+  'test.at': '拨测时间',
+  'test.never': '未拨测',
+  'test.now': '立即拨测',
+  'test.done': '拨测已完成',
+  'test.ok': '双向语音正常，回环耗时 {ms} 毫秒',
+  'test.failures': '连续失败 {count} 次',
+
+  'testOutcome.notAnswered': '无人应答',
+  'testOutcome.notReturned': '呼叫未回到本院',
+  'testOutcome.silentIn': '单通：听不到来电者',
+  'testOutcome.silentOut': '单通：来电者听不到声音',
+  'testOutcome.notSent': '未发出：请检查媒体转发服务',
+  'testOutcome.ok': '正常',
+};

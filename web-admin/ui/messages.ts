@@ -1,0 +1,62 @@
+/**
+ * Combines the UI text of all features. Keys have the form `family.word`, so that a value from the server, such as an
+ * alarm code, can be looked up directly. The Chinese files define the keys; a missing or extra English key does not compile.
+ *
+ * Unit tests load this file in Node, which is why its imports end in `.js`.
+ */
+import { en as accountsEn } from '../features/accounts/messages.en.js';
+import { zh as accountsZh } from '../features/accounts/messages.zh.js';
+import { en as agentsEn } from '../features/agents/messages.en.js';
+import { zh as agentsZh } from '../features/agents/messages.zh.js';
+import { en as callsEn } from '../features/calls/messages.en.js';
+import { zh as callsZh } from '../features/calls/messages.zh.js';
+import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
+import { zh as configVersionsZh } from '../features/config-versions/messages.zh.js';
+import { en as loginEn } from '../features/login/messages.en.js';
+import { zh as loginZh } from '../features/login/messages.zh.js';
+import { en as nodesEn } from '../features/nodes/messages.en.js';
+import { zh as nodesZh } from '../features/nodes/messages.zh.js';
+import { en as overviewEn } from '../features/overview/messages.en.js';
+import { zh as overviewZh } from '../features/overview/messages.zh.js';
+import { en as promptsEn } from '../features/prompts/messages.en.js';
+import { zh as promptsZh } from '../features/prompts/messages.zh.js';
+import { en as routingEn } from '../features/routing/messages.en.js';
+import { zh as routingZh } from '../features/routing/messages.zh.js';
+import { en as settingsEn } from '../features/settings/messages.en.js';
+import { zh as settingsZh } from '../features/settings/messages.zh.js';
+import { en as trunksEn } from '../features/trunks/messages.en.js';
+import { zh as trunksZh } from '../features/trunks/messages.zh.js';
+import { en as sharedEn } from './messages.en.js';
+import { zh as sharedZh } from './messages.zh.js';
+
+export const zh = {
+  ...sharedZh,
+  ...accountsZh,
+  ...agentsZh,
+  ...callsZh,
+  ...configVersionsZh,
+  ...loginZh,
+  ...nodesZh,
+  ...overviewZh,
+  ...promptsZh,
+  ...routingZh,
+  ...settingsZh,
+  ...trunksZh,
+};
+
+export type TextKey = keyof typeof zh;
+
+export const en: Readonly<Record<TextKey, string>> = {
+  ...sharedEn,
+  ...accountsEn,
+  ...agentsEn,
+  ...callsEn,
+  ...configVersionsEn,
+  ...loginEn,
+  ...nodesEn,
+  ...overviewEn,
+  ...promptsEn,
+  ...routingEn,
+  ...settingsEn,
+  ...trunksEn,
+};
