@@ -41,7 +41,7 @@ export const en: Record<keyof typeof zh, string> = {
     'All emergency extensions of {department} are on node {node}. If the nodes lose contact, the other node has only regular extensions. Enable emergency calls for an extension on the other node.',
 
   'seatPage.noCallTaker':
-    'Your account is not linked to an agent. Ask operations or the duty manager to link it under Extensions and agents.',
+    'Your account is not linked to an agent. Ask operations or the duty manager to link it under Agents.',
   'seatPage.where': 'Log in to an extension',
   'seatPage.stillIn': '{name} is still logged in and will be replaced',
   'seatPage.worksThere': 'In use by {name}',

@@ -51,12 +51,12 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.emergencyUnreached': 'An emergency call dropped and repeated callbacks failed',
   'alarm.emergencyUnreached.next':
     'A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
-  'alarm.emergencyUnstaffed': '{department} receives emergency calls but has no agents logged in',
+  'alarm.emergencyUnstaffed': 'No agents logged in to {department}, which takes emergency calls',
   'alarm.emergencyUnstaffed.next':
     'Have an agent log in to this department now. Until then, its emergency calls ring elsewhere.',
   'alarm.phonesAway': '{phones} of {all} logged-in agents’ phones are unregistered and cannot ring',
   'alarm.phonesAway.next':
-    'Check power and the network switch for these phones; they are marked under Extensions and agents. The agents can log in at other phones in the meantime.',
+    'Check power and the network switch for these phones; they are marked under Agents. The agents can log in at other phones in the meantime.',
   'alarm.addressUnheld': 'Service address {address} is not active on any node',
   'alarm.addressUnheld.next': 'Calls to this address fail. Check power and network cabling on node {home}.',
   'alarm.panelAway': 'The admin service on node {node} is not responding; calls are not affected',
@@ -71,7 +71,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.callsDown': 'Call control on node {node} is not responding',
   'alarm.callsDown.next':
     'It restarts automatically; emergency calls go to the partner or the external number in the meantime. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
-  'alarm.since': 'for {time}',
+  'alarm.since': '({time})',
   'alarm.engineDown': 'The SIP engine on node {node} is down: phones cannot reach this node',
   'alarm.engineDown.next':
     'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
