@@ -1,5 +1,5 @@
 /** Provides the pages' translation functions without a page. */
-import type { TextKey } from '../../../web-admin/ui/texts-zh.js';
+import type { TextKey } from '../../../web-admin/ui/messages.js';
 import type { Translator } from '../../../web-admin/features/calls/model/describe-call.js';
 
 /**

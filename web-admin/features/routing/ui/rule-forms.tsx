@@ -6,7 +6,7 @@ import { completeRow, nextId, type Row, type RowProblem, type Section } from '..
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
 
 /** Mirrors the schema (firmware-config/schema/routing.ts), so that most mistakes are shown while typing. */

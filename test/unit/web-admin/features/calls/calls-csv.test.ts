@@ -40,10 +40,10 @@ spec('CDR CSV export', (it) => {
   });
 
   it('starts with a byte order mark and the column names, and notes truncation', () => {
-    assert.match(renderCsv([], 'UTC'), /^\ufeffcall,node,direction,opened,/);
+    assert.match(renderCsv([], 'UTC'), /^\ufeffCall ID,Node,Direction,Start time,/);
     assert.match(
       renderCsv([CALL], 'UTC', false),
-      /There are older calls that are not in this file: choose fewer days\.\r\n$/,
+      /older calls are not included\. Select a shorter date range\.\r\n$/,
     );
   });
 

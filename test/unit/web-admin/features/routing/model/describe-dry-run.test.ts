@@ -1,4 +1,4 @@
-import { en } from '../../../../../../web-admin/ui/texts-en.js';
+import { en } from '../../../../../../web-admin/ui/messages.js';
 import {
   describeDryRun,
   type DryRunSummary,
@@ -25,7 +25,7 @@ spec('dry-run summary before activation', (it) => {
 
   it('warns when no dry run of this version has completed', () => {
     const untried = describe(undefined);
-    assert.match(untried, /Nobody has tried/);
+    assert.match(untried, /has had no dry run/);
     assert.equal(
       [describe({ ...DONE, version: 3 }), describe({ ...DONE, state: 'failed' })],
       [untried, untried],
