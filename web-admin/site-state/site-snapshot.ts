@@ -1,14 +1,17 @@
-/** The site as it is now, as pages and programs are told: every field with what it means. build-site-snapshot.ts makes it. */
+/**
+ * Schema of the site snapshot that pages and API clients receive, with a description of each field. live-picture.ts
+ * builds it.
+ */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, type Frozen } from '../http/endpoint.js';
 import type { AlarmCode } from './decide-alarms.js';
 
 const id = (description: string) => Type.String({ description });
-const words = (description: string) => Type.String({ description });
+const text = (description: string) => Type.String({ description });
 const wallMs = (description: string) =>
   Type.Number({ description: `${description} (Unix time in milliseconds).` });
 const count = (description: string) => Type.Integer({ minimum: 0, description });
-const truth = (description: string) => Type.Boolean({ description });
+const flag = (description: string) => Type.Boolean({ description });
 const orNull = nullable;
 
 export const DaemonView = Type.Object({
@@ -20,9 +23,9 @@ export const DaemonView = Type.Object({
 
 export const ServiceAddressView = Type.Object({
   address: Type.String(),
-  isHeld: truth('This node currently holds the address.'),
+  isHeld: flag('This node currently holds the address.'),
   isPathLost: Type.Optional(
-    truth('The partner holds the address, but its heartbeats are not reaching this node.'),
+    flag('The partner holds the address, but its heartbeats are not reaching this node.'),
   ),
   generation: Type.Optional(
     Type.Number({ description: 'Incremented on each change of owner; absent if unknown.' }),
@@ -47,18 +50,18 @@ const NodeView = Type.Object({
       "silent: the node's panel is unreachable from this node, or its store from all other nodes. voter: the node runs only a store, which is responding.",
   }),
   seenWallMs: orNull(wallMs('Time of the last response')),
-  sentence: words('Human-readable status summary.'),
+  sentence: text('Human-readable status summary.'),
   daemons: Type.Array(DaemonView),
   serviceAddresses: Type.Array(ServiceAddressView),
   isControlReachable: Type.Boolean(),
   isMediaReachable: Type.Boolean(),
-  isEngineReachable: truth('Call control is connected to the SIP engine.'),
+  isEngineReachable: flag('Call control is connected to the SIP engine.'),
   calls: count('Calls in progress.'),
   opened: count('Total since call control started.'),
   backlog: count('Records not yet written to the store.'),
   backlogAgeMs: Type.Number({ description: 'Age of the oldest record in the backlog.' }),
   isStoreReachable: Type.Boolean(),
-  isLinked: truth("Call control is connected to the partner's call control."),
+  isLinked: flag("Call control is connected to the partner's call control."),
   aloneSinceWallMs: orNull(
     wallMs("When the link to the partner's call control was lost; null if it is up or there is no partner"),
   ),
@@ -67,16 +70,16 @@ const NodeView = Type.Object({
       "When the partner stopped acknowledging the SIP engine's records; null if it acknowledges them or this is unknown",
     ),
   ),
-  islandSinceWallMs: orNull(wallMs('When the node became isolated; null if it is not isolated')),
-  isFenced: truth('The DR site is active; this node accepts only emergency calls from carriers.'),
-  isDraining: truth('The node accepts no new calls except emergency calls.'),
+  isolatedSinceWallMs: orNull(wallMs('When the node became isolated; null if it is not isolated')),
+  isFenced: flag('The DR site is active; this node accepts only emergency calls from carriers.'),
+  isDraining: flag('The node accepts no new calls except emergency calls.'),
   clockAheadMs: orNull(
     Type.Number({
       description:
         "How far the node's clock is ahead of the node that built the snapshot, less the response time; null if unknown.",
     }),
   ),
-  isOverloaded: truth('Some ordinary calls are sent to the partner.'),
+  isOverloaded: flag('Some ordinary calls are sent to the partner.'),
   reconciled: Type.Array(FindingView),
   routingVersion: orNull(Type.Number()),
   routingRefused: orNull(
@@ -117,7 +120,7 @@ const TakeoverView = Type.Object({
 
 const PartyView = Type.Object({
   kind: Type.Enum(['trunk', 'seat']),
-  number: words('Phone number; empty if withheld.'),
+  number: text('Phone number; empty if withheld.'),
   trunkId: Type.String(),
   seatId: Type.String(),
 });
@@ -147,12 +150,12 @@ const CallView = Type.Object({
     id('Home node of the service address that received the call. The call moves with that address.'),
   ),
   ringingSeatIds: Type.Array(Type.String()),
-  isMoved: truth('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
+  isMoved: flag('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(
     Type.Object({
-      trigger: words('What escalated the call; empty if it arrived as an emergency call.'),
+      trigger: text('What escalated the call; empty if it arrived as an emergency call.'),
       sinceWallMs: wallMs('When the call became an emergency call'),
-      isOutside: truth('The call is ringing an external number.'),
+      isOutside: flag('The call is ringing an external number.'),
     }),
   ),
 });
@@ -160,16 +163,14 @@ const CallView = Type.Object({
 const SeatView = Type.Object({
   seatId: Type.String(),
   extension: Type.String(),
-  callTakerId: orNull(Type.String()),
+  agentId: orNull(Type.String()),
   state: Type.String(),
   reason: orNull(Type.String()),
   departmentIds: Type.Array(Type.String()),
   takesEmergencies: Type.Boolean(),
   isReachable: Type.Boolean(),
-  isLeaving: truth(
-    'The agent will be logged out when the call ends, and may already be logged in elsewhere.',
-  ),
-  hasCallToNote: truth("The seat's last queue call has no disposition code yet and can still be given one."),
+  isLeaving: flag('The agent will be logged out when the call ends, and may already be logged in elsewhere.'),
+  hasCallToNote: flag("The seat's last queue call has no disposition code yet and can still be given one."),
   awaySinceWallMs: orNull(
     wallMs('When this panel first saw the phone unregistered; null if it is registered'),
   ),
@@ -203,12 +204,12 @@ const TrunkView = Type.Object({
 const TestView = Type.Object({
   number: Type.String(),
   trunkId: Type.String(),
-  outcome: orNull(words('Result of the last test; null before the first.')),
+  outcome: orNull(text('Result of the last test; null before the first.')),
   status: orNull(Type.Number({ description: 'SIP status that ended the test call.' })),
   returnedMs: orNull(Type.Number()),
   atWallMs: orNull(wallMs('When')),
   failuresInARow: count('Consecutive failures across all nodes.'),
-  isOverdue: truth('Scheduled test calls are not being placed.'),
+  isOverdue: flag('Scheduled test calls are not being placed.'),
 });
 
 const QueueView = Type.Object({
@@ -230,7 +231,7 @@ const AlarmView = Type.Object({
   sinceWallMs: Type.Optional(wallMs('When the alarm was raised; absent if unknown')),
 });
 
-export const LivePictureView = frozen(
+export const SiteSnapshotView = frozen(
   Type.Object({
     atWallMs: wallMs('When the snapshot was built'),
     node: id('Node whose panel built the snapshot.'),
@@ -281,16 +282,16 @@ export const LivePictureView = frozen(
   }),
 );
 
-export type LivePicture = Static<typeof LivePictureView>;
-export type PictureNode = LivePicture['nodes'][number];
-export type PictureAddress = LivePicture['addresses'][number];
-export type PictureTakeover = LivePicture['takeovers'][number];
-export type PictureCall = LivePicture['calls'][number];
-export type PictureParty = PictureCall['caller'];
-export type PictureSeat = LivePicture['seats'][number];
-export type PictureTrunk = LivePicture['trunks'][number];
-export type PictureTest = LivePicture['tests'][number];
-export type PictureQueue = LivePicture['queues'][number];
-export type PictureEmergencies = LivePicture['emergencies'];
-export type PictureCapacity = LivePicture['capacity'];
+export type SiteSnapshot = Static<typeof SiteSnapshotView>;
+export type SnapshotNode = SiteSnapshot['nodes'][number];
+export type SnapshotAddress = SiteSnapshot['addresses'][number];
+export type SnapshotTakeover = SiteSnapshot['takeovers'][number];
+export type SnapshotCall = SiteSnapshot['calls'][number];
+export type SnapshotParty = SnapshotCall['caller'];
+export type SnapshotSeat = SiteSnapshot['seats'][number];
+export type SnapshotTrunk = SiteSnapshot['trunks'][number];
+export type SnapshotTest = SiteSnapshot['tests'][number];
+export type SnapshotQueue = SiteSnapshot['queues'][number];
+export type SnapshotEmergencies = SiteSnapshot['emergencies'];
+export type SnapshotCapacity = SiteSnapshot['capacity'];
 export type Alarm = Frozen<Static<typeof AlarmView>>;

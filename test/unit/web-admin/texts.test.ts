@@ -1,4 +1,4 @@
-/** What the machine calls by a stable word has a text for people, in both languages. */
+/** Checks that every machine-readable code has UI text in both languages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applianceErrors } from '../../../appliance/call-control/errors.js';
@@ -7,17 +7,18 @@ import { clusterErrors } from '../../../cluster/errors.js';
 import { configErrors } from '../../../firmware-config/errors.js';
 import { panelErrors } from '../../../web-admin/errors.js';
 import { APPROVAL_KINDS } from '../../../web-admin/auth/model/approval-actions.js';
+import { en, zh, type TextKey } from '../../../web-admin/ui/messages.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
-const TEXTS = ['zh', 'en'].map((language) => read(`web-admin/ui/texts-${language}.ts`));
+const TEXTS = [zh, en];
 
-/** Said where a program is started, or kept inside of it: nobody at a page meets them. */
+/** Error codes that occur only at start-up or internally and never reach a page. */
 const NOT_AT_A_PAGE =
   /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|FORGETS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
 
-/** Words of the first union behind `start`, up to the next semicolon. */
+/** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {
   const text = read(path);
   const from = text.indexOf(start);
@@ -28,12 +29,12 @@ function wordsOf(path: string, start: string): readonly string[] {
 
 function hasTexts(prefix: string, words: readonly string[]): void {
   assert.ok(words.length > 5, `${prefix}: ${words.join(', ')}`);
-  const missing = words.filter((word) => !TEXTS.every((text) => text.includes(`'${prefix}.${word}':`)));
+  const missing = words.filter((word) => !TEXTS.every((text) => Object.hasOwn(text, `${prefix}.${word}`)));
   assert.equal(missing, []);
 }
 
-spec('the words of the machine', (it) => {
-  it('have texts: steps and ends of a call, alarms', () => {
+spec('UI text', (it) => {
+  it('exists for call steps, end reasons and alarms', () => {
     hasTexts(
       'step',
       wordsOf('appliance/call-control/calls/model/call-types.ts', 'export interface CallStep {'),
@@ -42,21 +43,21 @@ spec('the words of the machine', (it) => {
     hasTexts('alarm', wordsOf('web-admin/site-state/decide-alarms.ts', 'export type AlarmCode ='));
   });
 
-  it('have texts: every error that the panel can answer with', () => {
+  it('exists for every error that the panel can return', () => {
     const catalogues = [panelErrors, clusterErrors, applianceErrors, configErrors, baseErrors];
     const codes = catalogues.flatMap((catalogue) => Object.keys(catalogue));
-    // Of a recording; and of whatever goes wrong inside another process (local-rpc.ts).
+    // Also a recording upload error, and the code for unexpected failures in another process (local-rpc.ts).
     hasTexts('error', [...codes.filter((code) => !NOT_AT_A_PAGE.test(code)), 'PROMPT_BAD_WAV', 'INTERNAL']);
   });
 
-  it('have texts: what two persons decide on', () => {
+  it('exists for every approval action', () => {
     const missing = APPROVAL_KINDS.filter(
-      (kind) => !TEXTS.every((text) => text.includes(`'approvalAction.${kind}':`)),
+      (kind) => !TEXTS.every((text) => Object.hasOwn(text, `approvalAction.${kind}`)),
     );
     assert.equal(missing, []);
   });
 
-  it('have texts: what people do at the panel', () => {
+  it('exists for every audit action', () => {
     const files = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
       .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
       .map((path) => `web-admin/${path}`);
@@ -64,5 +65,25 @@ spec('the words of the machine', (it) => {
       ...read(file).matchAll(/(?:audit\([^']*|orderOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
     ]);
     hasTexts('audit', [...new Set(actions.map(([, word = '']) => word))]);
+  });
+});
+
+spec('the message files', (it) => {
+  it('are all combined, and no key is defined in two of them', () => {
+    const keys = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('messages.zh.ts'))
+      .flatMap((path) => [...read(`web-admin/${path}`).matchAll(/^ {2}'([^']+)':/gm)])
+      .map(([, key = '']) => key);
+    assert.equal(keys.toSorted(), Object.keys(zh).toSorted());
+  });
+
+  it('use the same placeholders in both languages', () => {
+    const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].toSorted().join();
+    // English error texts may show the server's message, which has no Chinese counterpart.
+    const keys = (Object.keys(zh) as TextKey[]).filter((key) => !en[key].includes('{message}'));
+    assert.equal(
+      keys.filter((key) => placeholdersOf(zh[key]) !== placeholdersOf(en[key])),
+      [],
+    );
   });
 });

@@ -1,7 +1,7 @@
-/** Accounts, approvals by a second person, what was done. */
+/** API contract for accounts, two-person approvals and the audit log. */
 import Type, { type Static } from 'typebox';
 import { ROLES } from '../../../firmware-config/schema/roles.js';
-import { APPROVAL_KINDS, APPROVAL_READERS, SECOND_PERSONS } from '../../auth/model/approval-actions.js';
+import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '../../auth/model/approval-actions.js';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
 
@@ -24,9 +24,9 @@ const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') 
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
   revision: Type.Integer(),
-  /** A node of a later release may know others (auth/model/approval-actions.ts). */
+  /** A node of a later release may report other kinds (identity/approval-actions.ts). */
   kind: Type.String(),
-  /** What is approved: the id of what it is done to, or in words what shall be done. */
+  /** The ID of the action's target, or a free-text description of the action. */
   subject: Type.String(),
   reason: Type.String(),
   requestedBy: Type.String(),
@@ -54,7 +54,7 @@ export const AuditEntryView = Type.Object({
 });
 export type AuditEntryView = Frozen<Static<typeof AuditEntryView>>;
 
-/** The latest first, page by page. */
+/** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
   {
     before: Type.Optional(Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' })),
@@ -71,7 +71,7 @@ const pageQuery = Type.Object(
 const auditQuery = Type.Object(
   {
     ...pageQuery.properties,
-    /** Another entry may be of the same millisecond. */
+    /** Breaks ties between entries with the same timestamp. */
     beforeId: Type.Optional(text(40, 'Enter the ID of the last entry received, or leave it empty.')),
   },
   strict,
@@ -89,7 +89,7 @@ export const ACCOUNTS_API = {
     body: Type.Object(
       {
         name: accountName,
-        /** That of a program needs none: it has a key. */
+        /** API client accounts need no password because they use an API key. */
         password: Type.Optional(newPassword),
         ...accountFields,
       },
@@ -107,7 +107,7 @@ export const ACCOUNTS_API = {
         ...Type.Partial(Type.Object(accountFields)).properties,
         isDisabled: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
         password: Type.Optional(newPassword),
-        /** Enrolled anew at the next login. */
+        /** Clears 2FA, so that the user enrols again at the next login. */
         resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
       },
       strict,
@@ -140,11 +140,11 @@ export const ACCOUNTS_API = {
   },
   'POST /api/approvals': {
     summary: 'Request approval from a second person',
-    access: SECOND_PERSONS,
+    access: APPROVAL_ROLES,
     body: Type.Object(
       {
         kind: Type.Enum(APPROVAL_KINDS, { description: `Use ${APPROVAL_KINDS.join(' or ')}.` }),
-        /** Of what is carried out by itself: the id of what it is done to. */
+        /** For an action that is executed automatically, the ID of its target. */
         subject: text(200, 'Describe the requested action in at most 200 characters.'),
         reason: text(500, 'Enter a reason of at most 500 characters.'),
         hours: Type.Integer({
@@ -159,7 +159,7 @@ export const ACCOUNTS_API = {
   },
   'POST /api/approvals/:approvalId/decision': {
     summary: "Approve or refuse another user's request, or withdraw your own",
-    access: SECOND_PERSONS,
+    access: APPROVAL_ROLES,
     params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
     body: Type.Object(
       {
@@ -177,6 +177,6 @@ export const ACCOUNTS_API = {
     access: ['auditAdministrator', 'auditor', 'complianceOfficer'],
     query: auditQuery,
     response: frozen(Type.Array(AuditEntryView)),
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

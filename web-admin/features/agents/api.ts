@@ -1,10 +1,10 @@
-/** Call-takers and what seats are for; and the seat of whoever is logged in. */
+/** API contract for agents, seat assignments and the logged-in user's own seat. */
 import Type from 'typebox';
-import { CallTakerSchema } from '../../../firmware-config/schema/telephony.js';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { AgentSchema } from '../../../firmware-config/schema/telephony.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { Done, strict, text, type Endpoint } from '../../http/endpoint.js';
 
-const AT_SEATS = ['callTaker', 'supervisor', 'dutyManager'] as const;
+const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
 
 const ids = (what: string) =>
   Type.Array(text(64, `Enter a ${what} ID.`), {
@@ -18,16 +18,16 @@ const code = Type.String({
 });
 const pin = Type.String({ pattern: '^\\d{4,16}$', description: 'Enter a PIN of 4 to 16 digits.' });
 const seatId = text(64, 'Enter a seat ID.');
-/** Without it, whatever is there is changed. */
+/** The revision that the client last saw. Without it, the change is applied unconditionally. */
 const revision = Type.Optional(text(64, 'Enter the revision that you last read, or leave it empty.'));
-const callTakerParams = Type.Object(
+const agentParams = Type.Object(
   {
-    callTakerId: Type.String({ pattern: '^\\d{1,16}$', description: 'Enter 1 to 16 digits, such as 1001.' }),
+    agentId: Type.String({ pattern: '^\\d{1,16}$', description: 'Enter 1 to 16 digits, such as 1001.' }),
   },
   strict,
 );
 
-/** As it is dialled at the phone (appliance/call-control/routing/model/feature-codes.ts). */
+/** Seat commands, equivalent to the feature codes dialled at the phone (appliance/call/feature-codes.ts). */
 const SeatCommand = Type.Union(
   [
     Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),
@@ -39,10 +39,10 @@ const SeatCommand = Type.Union(
 );
 
 export const PEOPLE_API = {
-  'POST /api/people/call-takers/:callTakerId': {
+  'POST /api/people/agents/:agentId': {
     summary: 'Create or update an agent; omit the PIN to keep the current one',
-    access: RUNS_SITE,
-    params: callTakerParams,
+    access: OPERATOR_ROLES,
+    params: agentParams,
     body: Type.Object(
       {
         name: text(64, 'Enter a name of at most 64 characters.'),
@@ -51,24 +51,24 @@ export const PEOPLE_API = {
         skills: ids('skill'),
         language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
         revision,
-        /** Refused when there is one with the number already. */
+        /** If true, the request is rejected when an agent with this number already exists. */
         isNew: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
-        /** Who is logged in by it in the panel has the seat page of this call-taker. */
-        account: CallTakerSchema.properties.account,
+        /** The panel account whose seat page belongs to this agent. */
+        account: AgentSchema.properties.account,
       },
       strict,
     ),
     response: Done,
   },
-  'DELETE /api/people/call-takers/:callTakerId': {
+  'DELETE /api/people/agents/:agentId': {
     summary: 'Delete an agent; a call in progress is not interrupted',
-    access: RUNS_SITE,
-    params: callTakerParams,
+    access: OPERATOR_ROLES,
+    params: agentParams,
     response: Done,
   },
   'POST /api/people/seats/:seatId': {
     summary: 'Update the assignments of a seat',
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     params: Type.Object({ seatId }, strict),
     body: Type.Object(
       {
@@ -83,7 +83,7 @@ export const PEOPLE_API = {
   },
   'POST /api/seat': {
     summary: 'Run a feature-code command for the logged-in agent',
-    access: AT_SEATS,
+    access: SEAT_ROLES,
     body: SeatCommand,
     response: Type.Object({ outcome: Type.String() }),
   },

@@ -1,14 +1,14 @@
-/** Calls that were, and orders about those that are. */
+/** API contract for CDRs and for commands on active calls. */
 import Type, { type Static } from 'typebox';
-import { RUNS_SITE } from '../../auth/model/roles.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { frozen, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
 
-const CALLS = [
+const CALL_ROLES = [
   'operations',
   'dutyManager',
   'supervisor',
   'complianceOfficer',
-  'callTaker',
+  'agent',
   'integration',
 ] as const;
 
@@ -28,7 +28,7 @@ const callFilter = {
 };
 const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
 
-const CallRecordView = Type.Object({
+const CdrView = Type.Object({
   callId: Type.String(),
   node: Type.String({ description: 'Node that last handled the call.' }),
   generation: Type.Number({
@@ -48,7 +48,7 @@ const CallRecordView = Type.Object({
   waitedMs: nullable(Type.Number()),
   talkedMs: nullable(Type.Number()),
   seat: nullable(Type.String()),
-  callTaker: nullable(Type.String()),
+  agent: nullable(Type.String()),
   endReason: nullable(Type.String()),
   recording: nullable(Type.Boolean({ description: 'Whether the call is recorded; null if unknown.' })),
   mos: nullable(Type.Number({ description: 'MOS of the worse leg, from 1.0 to 5.0.' })),
@@ -57,7 +57,7 @@ const CallRecordView = Type.Object({
 
 const CallHistoryView = frozen(
   Type.Object({
-    call: CallRecordView,
+    call: CdrView,
     steps: Type.Array(
       Type.Object({
         kind: Type.String(),
@@ -85,7 +85,7 @@ const CallHistoryView = frozen(
   }),
 );
 
-/** What a complaint has done to its call. */
+/** The effect that the entered symptoms had on the call. */
 export const ComplaintAnswer = frozen(
   Type.Object({
     action: Type.Object({
@@ -125,10 +125,10 @@ const TestCallView = Type.Object({
 });
 
 export const CALLS_API = {
-  // By a body, because a number that is looked for is a patient's, and addresses are kept in too many places.
+  // The search is a POST because it may contain a patient's number, and URLs end up in logs and browser history.
   'POST /api/calls/search': {
     summary: 'Search CDRs, newest first',
-    access: CALLS,
+    access: CALL_ROLES,
     body: Type.Object(
       {
         ...callFilter,
@@ -143,31 +143,31 @@ export const CALLS_API = {
       },
       strict,
     ),
-    response: frozen(Type.Array(CallRecordView)),
-    isPassedOn: true,
+    response: frozen(Type.Array(CdrView)),
+    isPassThrough: true,
   },
   'POST /api/calls/csv': {
     summary: 'Export CDRs as CSV',
-    access: CALLS,
+    access: CALL_ROLES,
     body: Type.Object(callFilter, strict),
     response: Type.String(),
     produces: 'text/csv',
   },
   'GET /api/calls/:callId': {
     summary: 'Get a CDR with its events',
-    access: CALLS,
+    access: CALL_ROLES,
     params: callParams,
     response: CallHistoryView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/complaint': {
     summary: "Submit the caller's symptoms, typed or from speech recognition, to the keyword rules",
-    access: ['dutyManager', 'supervisor', 'callTaker', 'integration'],
+    access: ['dutyManager', 'supervisor', 'agent', 'integration'],
     params: callParams,
     body: Type.Object(
       {
         text: text(500, 'Enter what the caller says, in at most 500 characters.'),
-        /** Of a program that recognises speech. */
+        /** Supplied by speech recognisers. */
         confidence: Type.Optional(
           Type.Number({
             minimum: 0,
@@ -179,25 +179,25 @@ export const CALLS_API = {
       strict,
     ),
     response: ComplaintAnswer,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/emergency/undo': {
     summary: 'Undo an emergency escalation, or a transfer triggered by a DTMF digit or keyword',
-    access: ['dutyManager', 'supervisor', 'callTaker'],
+    access: ['dutyManager', 'supervisor', 'agent'],
     params: callParams,
     response: Type.Object({ isUndone: Type.Boolean() }),
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/calls/:callId/callback/end': {
     summary: 'Mark a callback request as handled and cancel further attempts',
-    access: ['dutyManager', 'supervisor', 'callTaker'],
+    access: ['dutyManager', 'supervisor', 'agent'],
     params: callParams,
     response: Type.Object({ isEnded: Type.Boolean() }),
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/test-calls': {
     summary: "Place a test call to one of the hospital's emergency numbers over a trunk",
-    access: RUNS_SITE,
+    access: OPERATOR_ROLES,
     body: Type.Object(
       {
         number: Type.String({
@@ -209,6 +209,6 @@ export const CALLS_API = {
       strict,
     ),
     response: TestCallView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -1,17 +1,17 @@
-/** The site as it is now, and what is ordered of its nodes. */
+/** API contract for the live site state and for node commands. */
 import Type from 'typebox';
 import { RESTARTABLE } from '../../../firmware-config/schema/restartable.js';
 import { DirectoryView } from '../../site-state/directory.js';
 import type { NodeSnapshot } from '../../site-state/node-snapshot.js';
-import { LivePictureView } from '../../site-state/site-snapshot.js';
+import { SiteSnapshotView } from '../../site-state/site-snapshot.js';
 import { PanelStatusView } from '../../site-state/panel-status.js';
 import {
   DOCUMENT_BYTES_MAX,
   Done,
   strict,
   text,
-  WATCHERS,
-  whole,
+  LIVE_VIEWERS,
+  opaqueObject,
   type Endpoint,
 } from '../../http/endpoint.js';
 
@@ -28,22 +28,22 @@ export const SITE_API = {
   },
   'GET /api/live': {
     summary: 'Get a site snapshot',
-    access: WATCHERS,
-    response: LivePictureView,
-    isPassedOn: true,
+    access: LIVE_VIEWERS,
+    response: SiteSnapshotView,
+    isPassThrough: true,
   },
   'GET /api/stream': {
     summary: 'Stream site snapshots (server-sent events)',
-    access: WATCHERS,
+    access: LIVE_VIEWERS,
     response: Type.String(),
     produces: 'text/event-stream',
   },
   'GET /api/directory': {
     summary:
       'List departments, seats, agents and trunks; a wallboard account gets no seats, agents or trunks',
-    access: WATCHERS,
+    access: LIVE_VIEWERS,
     response: DirectoryView,
-    isPassedOn: true,
+    isPassThrough: true,
   },
   'POST /api/addresses/:home/move': {
     summary: "Move a node's service address to its partner without packet loss",
@@ -75,8 +75,8 @@ export const SITE_API = {
   'GET /api/peer/snapshot': {
     summary: "Get this node's snapshot (node to node)",
     access: 'peer',
-    response: whole<NodeSnapshot>(),
-    isPassedOn: true,
+    response: opaqueObject<NodeSnapshot>(),
+    isPassThrough: true,
   },
   'POST /api/peer/order': {
     summary: 'Execute a command on this node (node to node)',
