@@ -27,7 +27,7 @@ export const configErrors = defineErrors({
   },
   CONFIG_UNREADABLE: {
     message: 'the {document} document at {path} cannot be read: {problem}',
-    action: 'Put a JSON document there; docs/installation.md has a sample of each.',
+    action: 'Put a JSON document there; docs/administrator/installation.md has a sample of each.',
     retryable: false,
   },
 });

@@ -1,5 +1,5 @@
 /**
- * Resets the account of a user who has lost the password or 2FA device (docs/panel.md). Run it as root on any node:
+ * Resets the account of a user who has lost the password or 2FA device (docs/administrator/panel.md). Run it as root on any node:
  *
  *     node dist/web-admin/reset-account-main.js SITE.json NODE.json NAME
  */

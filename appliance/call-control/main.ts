@@ -4,7 +4,7 @@
  *     node dist/appliance/main.js --site FILE --node FILE --telephony FILE --routing FILE
  *
  * Invariant: no call waits for the store, the panel or the partner's call control, and no call ends because this
- * process does. The SIP engine keeps the dialogs and rtpengine keeps the media (docs/continuity.md).
+ * process does. The SIP engine keeps the dialogs and rtpengine keeps the media (docs/developer/continuity.md).
  */
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';

@@ -79,7 +79,7 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
  */
 function getText(port: number, path: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    // An abandoned keep-alive connection costs rtpengine a CPU core for several seconds (docs/media-relay.md, trap R).
+    // An abandoned keep-alive connection costs rtpengine a CPU core for several seconds (docs/developer/media-relay.md, trap R).
     const headers = { connection: 'close' };
     const request = get(
       { host: '127.0.0.1', port, path, headers, timeout: PROBE_DEADLINE_MS },

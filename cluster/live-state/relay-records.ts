@@ -21,7 +21,7 @@ export interface RelayRecordsOptions {
 const DEADLINE_MS = 500;
 /**
  * Overwrites the first character with itself, which leaves the record unchanged but fires its notification again
- * (docs/media-relay.md, trap B). A missing record must not be created.
+ * (docs/developer/media-relay.md, trap B). A missing record must not be created.
  */
 const RENOTIFY_SCRIPT = `
 local told = 0

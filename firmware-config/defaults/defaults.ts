@@ -1,6 +1,6 @@
 /**
  * Default values with their reasons. Measurements were made on Debian 12 with the packaged daemons; rule numbers refer
- * to docs/continuity.md.
+ * to docs/developer/continuity.md.
  */
 export const DEFAULTS = {
   interface: 'eth0',
@@ -57,7 +57,7 @@ export const DEFAULTS = {
   },
   rtp: { portMin: 30_000, portMax: 39_999 },
   media: {
-    /** Concurrent calls measured in a lab site on two cores (docs/bars.md). Higher loads have not been measured. */
+    /** Concurrent calls measured in a lab site on two cores (docs/performance.md). Higher loads have not been measured. */
     callsMax: 200,
     /** A replica of a partner's call never times out on silence, so only this timeout removes a leftover one. */
     finalTimeoutSeconds: 14_400,

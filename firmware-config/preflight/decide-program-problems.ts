@@ -49,7 +49,7 @@ function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'p
   if (program === paths.node) return { path: 'node.paths.node', fix: INSTALL_NODE };
   return {
     path: 'node.paths.wardline',
-    fix: 'Put the built release there (docs/installation.md), or write where it is.',
+    fix: 'Put the built release there (docs/administrator/installation.md), or write where it is.',
   };
 }
 

@@ -1,6 +1,6 @@
 /**
  * Renders the config for rtpengine 10.5.3, with the settings tested for two nodes that replicate each other's calls
- * (docs/media-relay.md; continuity rules 10, 17). Pure.
+ * (docs/developer/media-relay.md; continuity rules 10, 17). Pure.
  */
 import {
   findPartner,

@@ -1,5 +1,5 @@
 /**
- * Renders the SIP engine's config (docs/sip-engine.md). The engine binds both service addresses of the pair regardless
+ * Renders the SIP engine's config (docs/integrator/sip-engine.md). The engine binds both service addresses of the pair regardless
  * of which node holds them (network-settings.ts), and serves those that are on a local interface. Pure.
  */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';

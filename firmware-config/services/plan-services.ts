@@ -100,7 +100,7 @@ function planRtpengine(node: NodeConfig, hasPartner: boolean): ServiceSpec {
     needs: ['interfaces'],
     outOfMemoryScore: OUT_OF_MEMORY.media,
     readiness: 'notify',
-    // Each call needs four descriptors on both partners, and four more while it is recorded (docs/media-relay.md).
+    // Each call needs four descriptors on both partners, and four more while it is recorded (docs/developer/media-relay.md).
     openFilesMax: 150_000,
     after: hasPartner ? ['redis-own', 'redis-partner'] : ['redis-own'],
   };

@@ -33,7 +33,7 @@ function at(root: unknown, parts: readonly string[]): unknown {
 /** A field's `description` in the schema is the fix that is shown. */
 function fixFor(schema: TSchema, schemaPath: string): string {
   const description = at(schema, [...schemaPath.split('/').slice(1), 'description']);
-  return typeof description === 'string' ? description : 'Correct it as docs/installation.md says.';
+  return typeof description === 'string' ? description : 'Correct it as docs/administrator/installation.md says.';
 }
 
 /** Levenshtein distance between two words, for "did you mean" suggestions. */

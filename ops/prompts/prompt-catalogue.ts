@@ -1,6 +1,6 @@
 /**
  * Texts of the prompts for callers and agents, worded as on a hospital switchboard. Voice recordings can replace them
- * file by file (docs/telephony.md).
+ * file by file (docs/administrator/telephony.md).
  */
 
 import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../firmware-config/defaults/spoken-numbers.js';

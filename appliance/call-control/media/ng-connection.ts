@@ -1,6 +1,6 @@
 /**
  * A WebSocket connection to the local rtpengine's ng control protocol; the only file that imports rtpengine-client. It
- * adds what the package lacks (docs/media-relay.md): a listener for its 'error' events, which would otherwise crash the
+ * adds what the package lacks (docs/developer/media-relay.md): a listener for its 'error' events, which would otherwise crash the
  * process; errors that name the command; a retry when the connection breaks; and reconnection after 100 ms instead of 2
  * s. Send one command at a time (see ng-pool.ts).
  */
@@ -10,7 +10,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { mediaErrors } from './errors.js';
 
-/** rtpengine can block for half a second on a write when its Redis hangs (docs/media-relay.md, trap C). */
+/** rtpengine can block for half a second on a write when its Redis hangs (docs/developer/media-relay.md, trap C). */
 export const DEADLINE_MS = 1500;
 const RECONNECT_MS = 100;
 

@@ -202,7 +202,7 @@ export class RtpengineMedia implements MediaPort {
     try {
       const answer = await fetch(`${address}/cli/${command}`, {
         signal: AbortSignal.timeout(CLI_TIMEOUT_MS),
-        // docs/media-relay.md, trap R
+        // docs/developer/media-relay.md, trap R
         headers: { connection: 'close' },
       });
       if (answer.ok) return await answer.text();
@@ -309,7 +309,7 @@ export class RtpengineMedia implements MediaPort {
       sdp: withSendRecv(sdp),
     };
     // rtpengine advances the SRTP counter for the waiting party's packets from the offer onwards, but the receiver
-    // counts from its answer. A change of address resets the counter (docs/media-relay.md, trap N).
+    // counts from its answer. A change of address resets the counter (docs/developer/media-relay.md, trap N).
     if (profileOf(sdp) === 'srtp' && leg.isPortUnannounced !== true)
       await this.#ng.send('answer', { ...answered, sdp: withDiscardPort(answered.sdp) }, rankOf(leg));
     const answer = await this.#ng.send('answer', answered, rankOf(leg));
@@ -371,7 +371,7 @@ export class RtpengineMedia implements MediaPort {
   }
 
   /**
-   * `unsubscribe` is the only command that changes nothing yet is saved immediately (docs/media-relay.md, trap Q). It
+   * `unsubscribe` is the only command that changes nothing yet is saved immediately (docs/developer/media-relay.md, trap Q). It
    * has raised priority because it is used to detect silent calls.
    */
   async persistCall(mediaCallId: string): Promise<void> {
@@ -384,7 +384,7 @@ export class RtpengineMedia implements MediaPort {
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {
     this.#open.delete(mediaCallId);
-    // Identify the call by call-id only: with a tag, a call that was taken over is not deleted (docs/media-relay.md,
+    // Identify the call by call-id only: with a tag, a call that was taken over is not deleted (docs/developer/media-relay.md,
     // trap E).
     const call = { 'call-id': mediaCallId };
     try {

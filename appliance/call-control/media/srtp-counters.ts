@@ -8,7 +8,7 @@
  * `ssrc_table` from the others. Pure.
  *
  * Only the tables of parties that currently use SRTP are meaningful. A replica copies the indexes that it read to every
- * party, where they stay unchanged, and a party that has left keeps its last values (docs/media-relay.md, trap O).
+ * party, where they stay unchanged, and a party that has left keeps its last values (docs/developer/media-relay.md, trap O).
  */
 
 /** One stream as rtpengine writes it, with numbers as strings. */

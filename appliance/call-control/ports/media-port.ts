@@ -18,7 +18,7 @@
 export type MediaProfile = 'rtp' | 'srtp';
 
 export interface MediaLeg {
-  /** A random ID of the media call. Never a SIP Call-ID and never reused (docs/media-relay.md, trap D). */
+  /** A random ID of the media call. Never a SIP Call-ID and never reused (docs/developer/media-relay.md, trap D). */
   readonly mediaCallId: string;
   /** The tag that identifies the leg within the media call. */
   readonly legTag: string;

@@ -105,7 +105,7 @@ interface Leg {
 const TAG = 'calls';
 const SDP_CONTENT_TYPE = 'application/sdp';
 const PROBE_TIMEOUT_MS = 4000;
-/** The reason phrase with which our engine reports an untrusted certificate (docs/sip-engine.md). */
+/** The reason phrase with which our engine reports an untrusted certificate (docs/integrator/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
 /** Longer than the transaction timeout (64 T1, RFC 3261 17.1.1.2). */
 const RESPONSE_TIMEOUT_MS = 40_000;

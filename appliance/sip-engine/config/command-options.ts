@@ -44,7 +44,7 @@ const toLogLevel: Apply = (draft, value, option) => {
 export const COMMAND_OPTIONS: Readonly<Record<string, CommandOption>> = {
   config: {
     value: 'FILE',
-    help: 'JSON with the fields of docs/sip-engine.md; options win over it',
+    help: 'JSON with the fields of docs/integrator/sip-engine.md; options win over it',
     apply: (draft, value) => {
       draft.configFile = value;
     },

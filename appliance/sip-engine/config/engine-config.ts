@@ -1,6 +1,6 @@
 /**
  * The engine's start-up configuration: a frozen value built once by parse-engine-arguments.ts. Defaults and units are
- * in docs/sip-engine.md.
+ * in docs/integrator/sip-engine.md.
  *
  * It holds file paths rather than contents (except for the secret), because certificates and credentials are reloaded
  * at run time.

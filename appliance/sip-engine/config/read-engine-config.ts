@@ -1,4 +1,4 @@
-/** Builds the `EngineConfig` from the merged options and file, applying the defaults in docs/sip-engine.md. */
+/** Builds the `EngineConfig` from the merged options and file, applying the defaults in docs/integrator/sip-engine.md. */
 import { DIGEST_ALGORITHMS, isDigestAlgorithm } from '../digest/digest-response.js';
 import type { SipUri } from '../message/sip-uri.js';
 import { DEFAULT_TRANSACTION_SETTINGS } from '../transaction/transaction-step.js';

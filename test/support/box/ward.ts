@@ -83,7 +83,7 @@ function kindOf(index: number, node: SiteNodeId): Partial<OpenUaCommand> {
   return {
     protocol,
     server: { address: SERVICE_ADDRESSES[node], port },
-    // Phones register at both nodes, as described in docs/telephony.md.
+    // Phones register at both nodes, as described in docs/administrator/telephony.md.
     backup: { address: SERVICE_ADDRESSES[node === 'a' ? 'b' : 'a'], port },
     hz: SEAT_HZ,
     rtpEvery: sendsAll(index) ? 1 : SPARSE,

@@ -42,7 +42,7 @@ const VARIANTS = [
   { name: 'zh-dark-4k', language: 'zh', theme: 'dark', width: 3840, height: 2160 },
   { name: 'en-light-4k', language: 'en', theme: 'light', width: 3840, height: 2160 },
 ] as const;
-/** The screenshots used in the README and docs/panel.md. */
+/** The screenshots used in the README and docs/administrator/panel.md. */
 const DOCS_PAGES = ['wall', 'overview', 'nodes', 'emergency'];
 /** Screenshot timeout. A 4K screenshot is slow on a machine that is also handling calls. */
 const SCREENSHOT_TIMEOUT_MS = 120_000;

@@ -1,4 +1,4 @@
-/** Validates the sample configs in docs/installation.md, filled in as an installer would. */
+/** Validates the sample configs in docs/administrator/installation.md, filled in as an installer would. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decideDispatchProblems } from '../../../firmware-config/preflight/decide-dispatch-problems.js';

@@ -32,7 +32,7 @@ export const en: Record<keyof typeof zh, string> = {
   'role.dutyManager': 'Duty manager',
   'role.supervisor': 'Supervisor',
   'role.complianceOfficer': 'Compliance officer',
-  'role.callTaker': 'Agent',
+  'role.agent': 'Agent',
   'role.auditor': 'Auditor',
   'role.wallBoard': 'Wallboard',
   'role.integration': 'Integration',
@@ -57,7 +57,7 @@ export const en: Record<keyof typeof zh, string> = {
   'approval.none': 'No approval requests',
 
   'approvalAction.general': '{subject}',
-  'approvalAction.endIsland': 'Restore full operation on node {subject}: the DR site is not active',
+  'approvalAction.endIsolation': 'Restore full operation on node {subject}: the DR site is not active',
 
   'approvalState.pending': 'Pending',
   'approvalState.approved': 'Approved',
@@ -110,8 +110,8 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.callsKept': '{from} → {to}: calls preserved {kept}, dropped {lost}, {tookMs} ms',
   'audit.promptReplaced': 'Prompt replaced',
   'audit.promptReset': 'Built-in prompt restored',
-  'audit.callTakerChanged': 'Agent updated',
-  'audit.callTakerRemoved': 'Agent deleted',
+  'audit.agentChanged': 'Agent updated',
+  'audit.agentRemoved': 'Agent deleted',
   'audit.seatChanged': 'Extension updated',
   'audit.seatLogin': 'Agent login',
   'audit.passkeyRemoved': 'Passkey deleted',

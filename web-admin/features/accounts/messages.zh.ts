@@ -29,7 +29,7 @@ export const zh = {
   'role.dutyManager': '值班主任',
   'role.supervisor': '坐席主管',
   'role.complianceOfficer': '合规专员',
-  'role.callTaker': '坐席',
+  'role.agent': '坐席',
   'role.auditor': '审计员',
   'role.wallBoard': '监控大屏',
   'role.integration': '系统集成',
@@ -54,7 +54,7 @@ export const zh = {
   'approval.none': '暂无审批申请',
 
   'approvalAction.general': '{subject}',
-  'approvalAction.endIsland': '恢复节点 {subject} 的全部功能：已确认灾备站点未接管',
+  'approvalAction.endIsolation': '恢复节点 {subject} 的全部功能：已确认灾备站点未接管',
 
   'approvalState.pending': '待审批',
   'approvalState.approved': '已同意',
@@ -107,8 +107,8 @@ export const zh = {
   'audit.callsKept': '{from} → {to}：{kept} 路保持，{lost} 路中断，耗时 {tookMs} 毫秒',
   'audit.promptReplaced': '替换提示音',
   'audit.promptReset': '恢复默认提示音',
-  'audit.callTakerChanged': '修改坐席',
-  'audit.callTakerRemoved': '删除坐席',
+  'audit.agentChanged': '修改坐席',
+  'audit.agentRemoved': '删除坐席',
   'audit.seatChanged': '修改分机',
   'audit.seatLogin': '坐席签入',
   'audit.passkeyRemoved': '删除通行密钥',

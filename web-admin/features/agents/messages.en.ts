@@ -13,7 +13,7 @@ export const en: Record<keyof typeof zh, string> = {
   'seatState.wrapUp': 'Wrap-up',
   'seatState.unreachable': 'Phone not registered',
 
-  'people.callTakers': 'Agents',
+  'people.agents': 'Agents',
   'people.in': 'Logged in',
   'people.out': 'Logged out',
   'people.add': 'Add agent',
@@ -40,7 +40,7 @@ export const en: Record<keyof typeof zh, string> = {
   'people.oneSidedEmergencies':
     'All emergency extensions of {department} are on node {node}. If the nodes lose contact, the other node has only regular extensions. Enable emergency calls for an extension on the other node.',
 
-  'seatPage.noCallTaker':
+  'seatPage.noAgent':
     'Your account is not linked to an agent. Ask operations or the duty manager to link it under Agents.',
   'seatPage.where': 'Log in to an extension',
   'seatPage.stillIn': '{name} is still logged in and will be replaced',

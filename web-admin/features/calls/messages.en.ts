@@ -67,7 +67,7 @@ export const en: Record<keyof typeof zh, string> = {
   'records.emergencies': 'Emergency only',
   'records.search': 'Search',
   'records.opened': 'Start time',
-  'records.callTaker': 'Agent',
+  'records.agent': 'Agent',
   'records.talked': 'Talk time',
   'records.end': 'Result',
   'records.open': 'In progress',

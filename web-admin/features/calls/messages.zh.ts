@@ -61,7 +61,7 @@ export const zh = {
   'records.emergencies': '仅急救',
   'records.search': '查询',
   'records.opened': '开始时间',
-  'records.callTaker': '坐席',
+  'records.agent': '坐席',
   'records.talked': '通话时长',
   'records.end': '结束原因',
   'records.open': '进行中',

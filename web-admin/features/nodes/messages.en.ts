@@ -74,7 +74,7 @@ export const en: Record<keyof typeof zh, string> = {
   'loss.noPartner': 'Active calls ({count}) would drop: no partner is available to take over.',
   'loss.partnerBusy': 'Node {node} is already overloaded and would reject many new calls.',
   'loss.partnerDraining': 'Node {node} is draining and accepts emergency calls only.',
-  'loss.partnerIsland':
+  'loss.partnerIsolated':
     'Node {node} is isolated or fenced: it could not save changes or register with carriers.',
   'loss.quorumKept': 'Quorum would hold ({left} of {all} votes): changes could still be saved.',
   'loss.quorumLost':

@@ -70,7 +70,7 @@ export const zh = {
   'loss.noPartner': '没有可接管的对端节点，{count} 路通话将中断。',
   'loss.partnerBusy': '节点 {node} 已过载，大量普通来电将被拒绝。',
   'loss.partnerDraining': '节点 {node} 已暂停接入，仅受理急救来电。',
-  'loss.partnerIsland': '节点 {node} 处于孤岛运行或隔离状态，无法保存更改，也不会向运营商注册。',
+  'loss.partnerIsolated': '节点 {node} 处于孤岛运行或隔离状态，无法保存更改，也不会向运营商注册。',
   'loss.quorumKept': '剩余 {left}/{all} 个投票节点，满足多数派，仍可保存更改。',
   'loss.quorumLost': '仅剩 {left}/{all} 个投票节点，不足多数派，将无法保存更改；通话不受影响。',
 

@@ -12,7 +12,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Use "rtp" or "srtp".': '请选择 rtp 或 srtp。',
   'Give a name of at most 64 characters.': '请填写名称，最多 64 个字符。',
   'Correct it as the description of the interface says.': '请按接口说明更正。',
-  'Correct it as docs/installation.md says.': '请按 docs/installation.md 的说明更正。',
+  'Correct it as docs/administrator/installation.md says.': '请按 docs/administrator/installation.md 的说明更正。',
   'Give the revision that you have seen.': '请填写您看到的修订号。',
   'Give the revision that you have seen, or leave it out.': '请填写您看到的修订号，或留空。',
   'Give the number of a version.': '请填写版本号。',

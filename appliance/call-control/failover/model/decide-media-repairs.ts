@@ -1,6 +1,6 @@
 /**
  * Decides which rtpengine sessions are orphaned and which local ones the partner has no replica of. Pure. Only a call's
- * owner decides whether it is alive: a replica may lag, and an empty one proves nothing (docs/media-relay.md, traps A
+ * owner decides whether it is alive: a replica may lag, and an empty one proves nothing (docs/developer/media-relay.md, traps A
  * and B).
  *
  * A mismatch may be transient, so it is repaired only if it appears in two consecutive checks.

@@ -458,8 +458,8 @@ spec('other command-line options', (it) => {
       assert.ok(ENGINE_HELP.includes(`\n  ${line} `), line);
   });
 
-  it('documents every option and default in docs/sip-engine.md', () => {
-    const document = readFileSync(join(projectRoot, 'docs/sip-engine.md'), 'utf8');
+  it('documents every option and default in docs/integrator/sip-engine.md', () => {
+    const document = readFileSync(join(projectRoot, 'docs/integrator/sip-engine.md'), 'utf8');
     for (const [, option] of ENGINE_HELP.matchAll(/^ {2}(--[a-z-]+)/gm))
       assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not documented`);
     const { limits, timers } = parse(LEAST);
