@@ -27,7 +27,8 @@ export const configErrors = defineErrors({
   },
   CONFIG_UNREADABLE: {
     message: 'the {document} config at {path} cannot be read: {problem}',
-    action: 'Put a valid JSON file at that path. docs/installation.md has a sample of each config.',
+    action:
+      'Put a valid JSON file at that path. docs/administrator/installation.md has a sample of each config.',
     retryable: false,
   },
 });

@@ -33,7 +33,9 @@ function at(root: unknown, parts: readonly string[]): unknown {
 /** A field's `description` in the schema is the fix that is shown. */
 function fixFor(schema: TSchema, schemaPath: string): string {
   const description = at(schema, [...schemaPath.split('/').slice(1), 'description']);
-  return typeof description === 'string' ? description : 'Correct it as described in docs/installation.md.';
+  return typeof description === 'string'
+    ? description
+    : 'Correct it as described in docs/administrator/installation.md.';
 }
 
 /** Levenshtein distance between two words, for "did you mean" suggestions. */

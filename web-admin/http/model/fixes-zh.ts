@@ -11,7 +11,8 @@ const FIXES: Readonly<Record<string, string>> = {
   'Use "rtp" or "srtp".': '请选择 rtp 或 srtp。',
   'Enter a name of at most 64 characters.': '请填写名称，最多 64 个字符。',
   'Correct it as described in the API reference.': '请参照 API 文档更正。',
-  'Correct it as described in docs/installation.md.': '请按 docs/installation.md 的说明更正。',
+  'Correct it as described in docs/administrator/installation.md.':
+    '请按 docs/administrator/installation.md 的说明更正。',
   'Enter the revision that you last read.': '请填写最近一次读取到的修订号。',
   'Enter the revision that you last read, or leave it empty.': '请填写最近一次读取到的修订号，或留空。',
   'Enter a version number.': '请填写版本号。',
