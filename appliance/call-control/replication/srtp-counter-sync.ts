@@ -9,7 +9,7 @@ import type { RelayRecords } from '../../../cluster/live-state/relay-records.js'
 import type { CallState } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { checkCounterContinuity, missingCounters, type CounterStatus } from '../media/srtp-counters.js';
-import { srtpLegTags, isTwoWayAudio } from '../calls/call-session.js';
+import { srtpLegTags, isTwoWayAudio } from '../calls/model/call-media.js';
 
 export interface SrtpCounterSyncOptions {
   /** The records that the local rtpengine writes. */

@@ -1,0 +1,388 @@
+/** Connects the parties of one call: answers the caller, rings targets, relays early media and bridges the legs. */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import { profileOf } from '../media/sdp.js';
+import type { MediaProfile } from '../ports/media-port.js';
+import type { EarlyMedia } from '../ports/signalling-port.js';
+import type { CallContext } from './call-context.js';
+import type { CallSessionOptions } from './call-session.js';
+import { isRelayUnavailable, type MediaRecovery } from './media-recovery.js';
+import { staysConnected } from './model/call-draft.js';
+import { isSrtp } from './model/call-media.js';
+import type { Leg, Target } from './model/call-types.js';
+import { isUrgent } from './model/shown-number.js';
+import type { PromptPlayer } from './prompt-player.js';
+
+export interface CallBridgeDependencies {
+  readonly player: PromptPlayer;
+  readonly recovery: MediaRecovery;
+  /** Registers a new leg as belonging to this call. */
+  readonly ownLeg: (legId: string) => void;
+}
+
+/** By this time the ACD has offered a seat, including one of the partner's. */
+const OFFER_DELAY_MS = 50;
+/**
+ * Pause before the next seat is tried. A hung rtpengine fails immediately, so without it a caller would be offered to
+ * every seat on both nodes within milliseconds, overloading the partner too (measured: 1645 offers in eight outages of
+ * 2 s).
+ */
+const NEXT_SEAT_DELAY_MS = 500;
+/** Fewer tries for a party that joins from another call, because others are waiting. */
+const JOIN_TRIES = 3;
+/** How long a phone may still be ringing for a node that has failed. */
+const OLD_RING_MS = 2000;
+/** The engine cancels the INVITEs of a crashed call control after 5 s (sip-engine-json.ts). */
+const OLD_INVITE_MS = 6000;
+/** Maximum ringback time for an unanswered emergency; below the shortest timeout of any carrier network. */
+const RING_MS_MAX = 45_000;
+
+function statusOf(error: unknown): number {
+  if (isOperatingError(error, 'MEDIA_NO_CODEC')) return 488;
+  return isOperatingError(error) ? 503 : 500;
+}
+
+export class CallBridge {
+  readonly #call: CallContext;
+  readonly #options: CallSessionOptions;
+  readonly #player: PromptPlayer;
+  readonly #recovery: MediaRecovery;
+  readonly #ownLeg: (legId: string) => void;
+  /** Legs that exchange media directly with the caller, bypassing rtpengine. */
+  readonly #directMediaLegs = new Set<string>();
+  #adoptedMs = -Infinity;
+  /**
+   * The rtpengine session offered in each ringing leg's INVITE. A leg gets a separate session while the other parties
+   * stay connected.
+   */
+  readonly #offeredAt = new Map<string, string>();
+  /** The leg whose early media the caller has heard. */
+  #earlyLegId: string | undefined;
+  /** The pending or completed answer to the caller; undefined if none was requested. */
+  #answering: Promise<boolean> | undefined;
+
+  constructor(call: CallContext, options: CallSessionOptions, dependencies: CallBridgeDependencies) {
+    this.#call = call;
+    this.#options = options;
+    this.#player = dependencies.player;
+    this.#recovery = dependencies.recovery;
+    this.#ownLeg = dependencies.ownLeg;
+  }
+
+  /** Records that the call has just been adopted, so phones may still be ringing for the previous process. */
+  markAdopted(): void {
+    this.#adoptedMs = this.#options.clock.monotonicMs();
+  }
+
+  /** Sends ringback to the caller and limits how long a queued caller stays unanswered. */
+  ringBack(): void {
+    const { signalling, house } = this.#options;
+    const { legId } = this.#call.state().caller;
+    signalling.ringBack(legId);
+    // Without a partner, a seat ringing here is more reliable than an external line that may be down.
+    if (isUrgent(this.#call.state()) && house.hasPartnerForCalls()) signalling.keepServing(legId);
+    if (this.#call.state().place !== undefined) this.#answerInTime();
+  }
+
+  /** Answers a queued caller once the ACD has had time to offer a seat. */
+  scheduleGreeting(): void {
+    this.#options.clock.schedule(OFFER_DELAY_MS, () => {
+      this.#greet();
+    });
+  }
+
+  /** Answers the caller without a peer, unless an answer was already requested. */
+  answerCaller(): void {
+    this.#answering ??= this.#answerCaller(this.#call.state().caller);
+  }
+
+  /** Applies only to direct calls, which have no alternative target. The ACD has other seats and retries a busy one. */
+  get #oldInviteUntilMs(): number {
+    return this.#call.state().place === undefined ? this.#adoptedMs + OLD_INVITE_MS : -Infinity;
+  }
+
+  /**
+   * Whether the failure is transient: rtpengine or the phone's connection failed, or the phone is still ringing from
+   * before a takeover.
+   */
+  isTransientStatus(status: number): boolean {
+    const isFresh = this.#options.clock.monotonicMs() - this.#adoptedMs < OLD_RING_MS;
+    return (status >= 500 && status < 600) || (status === 486 && isFresh);
+  }
+
+  #greet(): void {
+    const { signalling, clock, ringFirstMs } = this.#options;
+    if (!this.#needsGreeting()) return;
+    const answer = (): void => {
+      if (this.#needsGreeting()) this.#answering = this.#answerCaller(this.#call.state().caller);
+    };
+    if (ringFirstMs > OFFER_DELAY_MS && Object.keys(this.#call.state().ringing).length > 0) {
+      signalling.ringBack(this.#call.state().caller.legId);
+      clock.schedule(ringFirstMs - OFFER_DELAY_MS, answer);
+    } else answer();
+  }
+
+  /**
+   * Answers the caller with music on hold shortly before the carrier would give up ringing; mobile networks do so after
+   * a minute. The time counts from the original INVITE, even if the call was adopted from a failed process or node.
+   */
+  #answerInTime(): void {
+    const { clock } = this.#options;
+    const rungMs = Math.max(0, clock.wallMs() - this.#call.state().openedWallMs);
+    clock.schedule(Math.max(0, RING_MS_MAX - rungMs), () => {
+      const { name, caller, place } = this.#call.state();
+      const isInTime = name === 'seeking' && place !== undefined && !caller.isAnswered;
+      if (!isInTime || this.#answering !== undefined) return;
+      this.#player.skipGreeting();
+      this.#answering = this.#answerCaller(caller);
+    });
+  }
+
+  /**
+   * Whether an ordinary caller is queued and not answered yet. An emergency keeps hearing ringback until a person
+   * answers.
+   */
+  #needsGreeting(): boolean {
+    const { name, caller, place } = this.#call.state();
+    const isWaiting = name === 'seeking' && place !== undefined && place.trigger === undefined;
+    return isWaiting && !caller.isAnswered && this.#answering === undefined;
+  }
+
+  /**
+   * Answers the caller.
+   * @returns Whether the 200 OK was sent.
+   */
+  async #answerCaller({ legId, sdp }: Leg): Promise<boolean> {
+    const { media, signalling } = this.#options;
+    const { mediaCallId } = this.#call.state();
+    try {
+      const answer = await this.#call.inOrder(() => media.openAlone(this.#call.mediaLeg(legId), sdp));
+      const isOut = await signalling.answer(legId, answer);
+      if (isOut) this.#call.apply({ kind: 'callerAnswered' });
+      this.#rebuildIfSessionChanged(isOut, mediaCallId);
+      return isOut;
+    } catch (error) {
+      this.#call.log.error({ err: error }, 'the caller cannot be answered');
+      this.#call.apply({ kind: 'callerAnswerFailed', status: statusOf(error) });
+      return false;
+    }
+  }
+
+  async ring(legId: string, target: Target): Promise<void> {
+    const { signalling, house } = this.#options;
+    const route = house.findRoute(target, this.#call.state());
+    if (route === undefined) {
+      this.#call.apply({ kind: 'legFailed', legId, status: 480 });
+      return;
+    }
+    this.#ownLeg(legId);
+    const { media: profile, ...rest } = route;
+    try {
+      await this.#recovery.untilRenewed();
+      const sdp = await (staysConnected(this.#call.state())
+        ? this.#offerInSeparateSession(legId, profile)
+        : this.#offerInSession(legId, profile));
+      // The offer may have been withdrawn in the meantime.
+      if (this.#call.state().ringing[legId] !== undefined)
+        signalling.call({ ...rest, legId, sdp, oldInviteUntilMs: this.#oldInviteUntilMs });
+    } catch (error) {
+      this.#call.log.error({ err: error, leg: legId }, 'nothing can be offered to the leg');
+      const { caller, ringing } = this.#call.state();
+      // The caller's own offer is at fault, so no other seat could take it. After a 488 the caller may try another
+      // offer.
+      if (isOperatingError(error, 'MEDIA_NO_CODEC') && !caller.isAnswered)
+        this.#call.apply({ kind: 'callerAnswerFailed', status: 488 });
+      else if (!this.#canUseDirectMedia(error, profile)) {
+        this.#sendElsewhere(error);
+        const isQueued = this.#call.state().place !== undefined && !isUrgent(this.#call.state());
+        if (isQueued && isRelayUnavailable(error)) await this.#options.clock.sleep(NEXT_SEAT_DELAY_MS);
+        this.#call.apply({ kind: 'legFailed', legId, status: statusOf(error) });
+      } else if (ringing[legId] !== undefined) {
+        this.#directMediaLegs.add(legId);
+        signalling.call({ ...rest, legId, sdp: caller.sdp });
+      }
+    }
+  }
+
+  #offerInSession(legId: string, profile: MediaProfile): Promise<string> {
+    this.#offeredAt.set(legId, this.#call.state().mediaCallId);
+    const offered = this.#offerFromCaller(legId, profile);
+    void this.#call.logOnError(() => this.#keepDtmfDetection(offered));
+    return offered;
+  }
+
+  /**
+   * Re-answers the waiting caller's media. rtpengine reports DTMF only while the caller's last offer has an answer
+   * (measured), so the placeholder peer supplies one.
+   */
+  #keepDtmfDetection(offered: Promise<unknown>): Promise<void> {
+    return this.#call.inOrder(async () => {
+      await offered;
+      const { name, caller, place } = this.#call.state();
+      const isHeard = caller.isAnswered || this.#answering !== undefined;
+      if (name !== 'seeking' || place === undefined || !isHeard) return;
+      this.#recovery.checkPort(
+        await this.#options.media.openAlone(this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)),
+      );
+    });
+  }
+
+  #offerFromCaller(legId: string, profile: MediaProfile): Promise<string> {
+    const { caller } = this.#call.state();
+    const [own, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
+    return this.#call.inOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile));
+  }
+
+  /**
+   * Offers from a separate session. An offer from the connected session would cut the patient's audio to the current
+   * agent (measured).
+   */
+  #offerInSeparateSession(legId: string, profile: MediaProfile): Promise<string> {
+    const mediaCallId = `${this.#call.state().mediaCallId}-${legId}`;
+    this.#offeredAt.set(legId, mediaCallId);
+    return this.#options.media.offerAlone({ ...this.#call.mediaLeg(legId), mediaCallId }, profile);
+  }
+
+  /**
+   * Releases the sessions that were created for ringing legs.
+   * @param except Legs that still need theirs.
+   */
+  forgetOffers(except: readonly string[] = []): void {
+    for (const [legId, mediaCallId] of this.#offeredAt) {
+      if (except.includes(legId)) continue;
+      this.#offeredAt.delete(legId);
+      if (mediaCallId === this.#call.state().mediaCallId) continue;
+      void this.#call.logOnError(async () => {
+        await this.#options.media.close(mediaCallId);
+      });
+    }
+  }
+
+  /**
+   * Whether an emergency can bypass a failing rtpengine with direct media, which requires matching RTP profiles (rule
+   * 19c).
+   */
+  #canUseDirectMedia(error: unknown, profile: MediaProfile): boolean {
+    const { place, caller } = this.#call.state();
+    return (
+      isRelayUnavailable(error) && place?.trigger !== undefined && isSrtp(caller) === (profile === 'srtp')
+    );
+  }
+
+  /**
+   * Sends an emergency that no seat can take without rtpengine to the partner, unless another seat is still ringing
+   * here.
+   */
+  #sendElsewhere(error: unknown): void {
+    const { signalling, house } = this.#options;
+    const { name, caller, ringing } = this.#call.state();
+    const isLast = name === 'seeking' && Object.keys(ringing).length <= 1;
+    if (isRelayUnavailable(error) && isUrgent(this.#call.state()) && isLast && house.hasPartnerForCalls())
+      signalling.sendElsewhere(caller.legId);
+  }
+
+  /**
+   * Bridges the caller with a leg.
+   * @param answered The leg's SDP answer; undefined if the leg comes from another call.
+   */
+  async join(legId: string, answered: string | undefined): Promise<void> {
+    const { signalling } = this.#options;
+    try {
+      await this.#recovery.untilRenewed();
+      const { caller, mediaCallId } = this.#call.state();
+      const isDirectMedia = this.#directMediaLegs.has(legId);
+      const isElsewhere = (this.#offeredAt.get(legId) ?? mediaCallId) !== mediaCallId;
+      const sdp = answered === undefined || isElsewhere ? await this.#inviteIntoSession(legId) : answered;
+      const answer = isDirectMedia ? sdp : await this.#connect(caller, legId, sdp);
+      // A caller who was already answered with rtpengine's SDP needs a re-INVITE with the other party's.
+      if (isDirectMedia && caller.isAnswered) await signalling.renegotiate(caller.legId, sdp);
+      else if (this.#recovery.isReinvitePending(caller.legId))
+        void this.#call.logOnError(async () => {
+          await this.#recovery.reinvite(caller.legId, answer);
+        });
+      if (!(await this.#ensureCallerAnswered(caller, answer, mediaCallId))) return;
+      this.#call.apply({ kind: 'joined', legId, sdp });
+      if (!isDirectMedia) this.#recovery.checkPort(answer);
+    } catch (error) {
+      this.#call.log.error({ err: error, leg: legId }, 'the parties cannot be joined');
+      this.#call.apply({ kind: 'joinFailed', legId, status: statusOf(error) });
+    }
+  }
+
+  /**
+   * Offers this call's media to a party whose media is in another session.
+   * @returns The party's answer.
+   */
+  async #inviteIntoSession(legId: string): Promise<string> {
+    const { joining } = this.#call.state();
+    const offer = await this.#offerFromCaller(legId, profileOf(joining?.leg.sdp ?? ''));
+    return this.#recovery.reinvite(legId, offer, JOIN_TRIES);
+  }
+
+  /**
+   * Answers the caller if necessary.
+   * @returns false if the caller left meanwhile, which is reported as an ended leg.
+   */
+  async #ensureCallerAnswered(
+    { legId, isAnswered }: Leg,
+    answer: string,
+    mediaCallId: string,
+  ): Promise<boolean> {
+    // A seat may answer while our own 200 OK is still in progress.
+    if (isAnswered || this.#answering !== undefined) return isAnswered || (await this.#answering) === true;
+    const isOut = await this.#options.signalling.answer(legId, answer);
+    this.#rebuildIfSessionChanged(isOut, mediaCallId);
+    return isOut;
+  }
+
+  /** Rebuilds the media if rtpengine lost the session while the caller was being answered with its ports. */
+  #rebuildIfSessionChanged(isOut: boolean, mediaCallId: string): void {
+    if (isOut && this.#call.state().mediaCallId !== mediaCallId)
+      this.#options.clock.schedule(0, () => {
+        this.#call.apply({ kind: 'mediaLost' });
+      });
+  }
+
+  async playEarlyMedia(legId: string, { status, sdp }: EarlyMedia): Promise<void> {
+    const { caller } = this.#call.state();
+    const { signalling } = this.#options;
+    try {
+      const heard = this.#connect(caller, legId, sdp);
+      this.#earlyLegId = legId;
+      const answer = await heard;
+      // The leg may have answered or ended in the meantime.
+      if (this.#call.state().ringing[legId] !== undefined)
+        signalling.ringBack(caller.legId, { status, sdp: answer });
+    } catch (error) {
+      // Fall back to plain ringback without the early media.
+      signalling.ringBack(caller.legId);
+      throw error;
+    }
+  }
+
+  /**
+   * Bridges the two legs in rtpengine.
+   * @returns The SDP answer for the caller.
+   */
+  #connect(caller: Leg, legId: string, sdp: string): Promise<string> {
+    const { media } = this.#options;
+    const { other, wasSilenced } = this.#call.state();
+    const [own, joined, before] = [
+      this.#call.mediaLeg(caller.legId),
+      this.#call.mediaLeg(legId),
+      other?.legId ?? this.#earlyLegId,
+    ];
+    const former = before === undefined || before === legId ? undefined : this.#call.mediaLeg(before);
+    const wasHeardEarly = this.#earlyLegId === legId;
+    this.#earlyLegId = undefined;
+    return this.#call.inOrder(async () => {
+      // Offer again: a second answer to the same offer may name another codec, which rtpengine would not transcode
+      // (measured).
+      if (wasHeardEarly) await media.offerFrom(own, this.#call.agreed(caller), legId, profileOf(sdp));
+      const answer = await media.joinTo(own, caller.sdp, joined, sdp, former);
+      // The new leg may inherit the block of a leg that left while blocked, and the party that held that leg is blocked
+      // too.
+      if (wasSilenced) await media.unblock([own, joined]);
+      return answer;
+    });
+  }
+}

@@ -1,0 +1,18 @@
+/** Describes a call's media from its state. */
+import type { CallState, Leg } from './call-types.js';
+
+/** Whether the call is connected and neither party is on hold. */
+export function isTwoWayAudio({ name, caller, other }: CallState): boolean {
+  return name === 'talking' && !caller.isHolding && other?.isHolding === false;
+}
+
+export function isSrtp({ sdp }: Leg): boolean {
+  return sdp.includes('RTP/SAVP');
+}
+
+/**
+ * Returns the rtpengine tags of the legs that use SRTP. If both do, rtpengine may still use a separate key with each.
+ */
+export function srtpLegTags({ caller, other }: CallState): readonly string[] {
+  return [caller, other].flatMap((leg) => (leg !== undefined && isSrtp(leg) ? [leg.legId] : []));
+}

@@ -1,0 +1,226 @@
+/** Plays music on hold and announcements to the legs of one call, and blocks the other media during playback. */
+import type { MediaLeg } from '../ports/media-port.js';
+import type { CallContext } from './call-context.js';
+import type { CallSessionOptions } from './call-session.js';
+
+/** Repeat count for music on hold, high enough to outlast any wait. */
+const MOH_REPEATS = 1000;
+/** Delay before the greeting; no person answers faster than this. */
+const GREETING_AFTER_MS = 300;
+/** Upper limit on the wait for each file of a closing announcement. */
+const CLOSING_ANNOUNCEMENT_MS_MAX = 15_000;
+/** A shared abort reason; otherwise each abort creates an error with a stack trace. */
+const GONE = new Error('the caller has gone');
+
+export class PromptPlayer {
+  readonly #call: CallContext;
+  readonly #options: CallSessionOptions;
+  /** Legs that are on music on hold. */
+  readonly #music = new Set<string>();
+  /** Legs to which rtpengine is playing a file. */
+  readonly #playing = new Set<string>();
+  /** Those of the legs whose own media is blocked towards the party that holds them. */
+  readonly #silenced = new Set<string>();
+  #isGreeted = false;
+  /** Files to play once the caller has been answered and greeted. */
+  readonly #afterGreeting: string[] = [];
+  /**
+   * The announcements queued for the caller before music resumes. Played concurrently, they would cut each other off.
+   */
+  #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
+  #closingAnnouncement: Promise<void> = Promise.resolve();
+  readonly #hasHungUp = new AbortController();
+
+  constructor(call: CallContext, options: CallSessionOptions) {
+    this.#call = call;
+    this.#options = options;
+  }
+
+  /** Settles when the closing announcement, if there is one, has finished. Never rejects. */
+  get closingAnnouncement(): Promise<void> {
+    return this.#closingAnnouncement;
+  }
+
+  /** Makes the caller's music on hold start without the greeting. */
+  skipGreeting(): void {
+    this.#isGreeted = true;
+  }
+
+  /** Plays the closing announcement and then ends the leg. */
+  startClosingAnnouncement(legId: string, reason: string): void {
+    this.#closingAnnouncement = this.#call.logOnError(() => this.#playClosingAnnouncement(legId, reason));
+  }
+
+  abortClosingAnnouncement(): void {
+    this.#hasHungUp.abort(GONE);
+  }
+
+  /** Prevents further music on hold and queued announcements. Sends no command to rtpengine. */
+  forgetMusic(): void {
+    this.#music.clear();
+  }
+
+  /** Music for a leg that has left would block the remaining legs. */
+  forgetDepartedLegs(): void {
+    for (const legId of this.#music) if (!this.#call.isHere(legId)) this.#music.delete(legId);
+  }
+
+  /**
+   * Plays an announcement to a waiting caller; music on hold resumes afterwards.
+   * @param ifBusy `skip` drops a time-sensitive announcement if the caller is hearing another one or is not answered
+   *   yet.
+   */
+  announce(files: readonly string[], ifBusy: 'wait' | 'skip'): void {
+    const { caller } = this.#call.state();
+    if (!this.#music.has(caller.legId)) {
+      if (ifBusy === 'wait') this.#afterGreeting.push(...files);
+    } else if (ifBusy === 'wait' || this.#announcements === undefined)
+      void this.#call.logOnError(() => this.#playAnnouncements(caller.legId, files));
+  }
+
+  /**
+   * Restores playback after an rtpengine restart. rtpengine saves the bridges but not the playback, and restores the
+   * media blocks of its last save.
+   */
+  restorePlayback(): void {
+    if (this.#call.state().wasSilenced) void this.#call.logOnError(() => this.unblock());
+    for (const legId of this.#music) void this.#call.logOnError(() => this.playMusic(legId));
+  }
+
+  async startMusic(legId: string): Promise<void> {
+    if (this.#music.has(legId)) return;
+    this.#music.add(legId);
+    const { caller, answeredWallMs, direction } = this.#call.state();
+    const isNew = answeredWallMs === undefined && legId === caller.legId && direction === 'inbound';
+    if (isNew && !this.#isGreeted) {
+      this.#isGreeted = true;
+      // Delay the greeting, so that a caller who is connected immediately does not hear a fragment of it.
+      await this.#options.clock.sleep(GREETING_AFTER_MS);
+      await this.#playAnnouncements(legId, [
+        ...this.#options.house.greeting(this.#call.state()),
+        ...this.#afterGreeting,
+      ]);
+    } else await this.playMusic(legId);
+  }
+
+  async playMusic(legId: string): Promise<void> {
+    const { media, prompts } = this.#options;
+    await this.#call.inOrder(async () => {
+      if (!this.#music.has(legId)) return;
+      this.#playing.add(legId);
+      await media.play(this.#call.mediaLeg(legId), this.#silence(legId), {
+        file: prompts.music,
+        repeatTimes: MOH_REPEATS,
+      });
+    });
+  }
+
+  async stopMusic(legId: string): Promise<void> {
+    if (!this.#music.delete(legId)) return;
+    if (legId === this.#call.state().caller.legId) {
+      this.#announcements?.stopped.abort();
+      this.#announcements = undefined;
+    }
+    const { media } = this.#options;
+    await this.#call.inOrder(async () => {
+      if (this.#playing.delete(legId))
+        await media.stopPlaying(this.#call.mediaLeg(legId), this.#unsilence(legId));
+    });
+  }
+
+  /** Plays files in order and then resumes music on hold. Stops when the caller is connected. */
+  async #playAnnouncements(legId: string, files: readonly string[]): Promise<void> {
+    if (!this.#music.has(legId)) return;
+    if (this.#announcements !== undefined) {
+      this.#announcements.files.push(...files);
+      return;
+    }
+    const speech = { files: [...files], stopped: new AbortController() };
+    this.#announcements = speech;
+    try {
+      await this.#playFiles(legId, speech.files, speech.stopped.signal);
+    } finally {
+      if (this.#announcements === speech) this.#announcements = undefined;
+    }
+    if (!speech.stopped.signal.aborted) await this.playMusic(legId);
+  }
+
+  /**
+   * Plays the queued files.
+   * @param files May grow during playback.
+   */
+  async #playFiles(legId: string, files: string[], stopped: AbortSignal): Promise<void> {
+    for (let file = files.shift(); file !== undefined; file = files.shift()) {
+      if (!this.#music.has(legId) || stopped.aborted) return;
+      this.#playing.add(legId);
+      const lengthMs = await this.#playFile(legId, file, () => this.#silence(legId));
+      await this.#options.clock.sleep(lengthMs, stopped).catch(() => undefined);
+    }
+  }
+
+  /**
+   * Plays one file.
+   * @returns Its duration, or 0 if it cannot be played; later files are still played.
+   */
+  async #playFile(legId: string, file: string, others: () => readonly MediaLeg[]): Promise<number> {
+    const { media } = this.#options;
+    try {
+      const { lengthMs } = await this.#call.inOrder(() =>
+        media.play(this.#call.mediaLeg(legId), others(), { file }),
+      );
+      return lengthMs;
+    } catch (error) {
+      this.#call.log.error({ err: error, file }, 'a recording cannot be played');
+      return 0;
+    }
+  }
+
+  async #playClosingAnnouncement(legId: string, reason: string): Promise<void> {
+    const { prompts, signalling, clock } = this.#options;
+    this.#music.delete(legId);
+    try {
+      for (const file of prompts.spoken(reason)) {
+        if (this.#hasHungUp.signal.aborted) return;
+        const lengthMs = await this.#playFile(legId, file, () => []);
+        await clock
+          .sleep(Math.min(lengthMs, CLOSING_ANNOUNCEMENT_MS_MAX), this.#hasHungUp.signal)
+          .catch(() => undefined);
+      }
+    } finally {
+      signalling.end(legId);
+    }
+  }
+
+  async unblock(): Promise<void> {
+    const { caller, other } = this.#call.state();
+    const legs = [caller, other].flatMap((leg) =>
+      leg === undefined ? [] : [this.#call.mediaLeg(leg.legId)],
+    );
+    await this.#call.inOrder(() => this.#options.media.unblock(legs));
+  }
+
+  #otherLegs(legId: string): readonly MediaLeg[] {
+    const { caller, other } = this.#call.state();
+    return [caller, ...(other === undefined ? [] : [other])]
+      .filter((leg) => leg.legId !== legId)
+      .map((leg) => this.#call.mediaLeg(leg.legId));
+  }
+
+  /**
+   * Returns the legs to block while this leg hears playback. During hold that includes the leg itself, because the
+   * holding party must hear nothing (RFC 3264 8.4).
+   */
+  #silence(legId: string): readonly MediaLeg[] {
+    const others = this.#otherLegs(legId);
+    const { caller, other } = this.#call.state();
+    if (!caller.isHolding && other?.isHolding !== true) return others;
+    this.#silenced.add(legId);
+    return [this.#call.mediaLeg(legId), ...others];
+  }
+
+  /** Returns the legs to unblock after playback; the peer may have changed in the meantime. */
+  #unsilence(legId: string): readonly MediaLeg[] {
+    const others = this.#otherLegs(legId);
+    return this.#silenced.delete(legId) ? [this.#call.mediaLeg(legId), ...others] : others;
+  }
+}
