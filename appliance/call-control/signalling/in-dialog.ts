@@ -1,0 +1,299 @@
+/** Sends and receives the requests within an established dialog: re-INVITE, UPDATE, REFER, NOTIFY, INFO and BYE. */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Referral } from '../ports/signalling-port.js';
+import { storePayload, whileConnected } from './adopted-dialog.js';
+import { answerOnce } from './answer-challenge.js';
+import { signallingErrors } from './errors.js';
+import type { Leg, LegTable } from './leg-table.js';
+import { header } from './sip-message.js';
+import { dtmfDigitOfInfo, replacedBy, sdpIn, userOf } from './sip-values.js';
+import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
+
+type RequestHandler = (request: SrfRequest, response: SrfResponse) => void;
+
+export interface InDialogOptions {
+  readonly srf: SrfApi;
+  readonly legs: LegTable;
+  /** Wraps a handler so that an exception ends only this leg. */
+  readonly guarded: (handle: RequestHandler, legId: string) => RequestHandler;
+  /** Ends the leg if the engine has lost its dialog. Always rejects with SIGNALLING_GONE. */
+  readonly endUnknown: (legId: string, dialog: SrfDialog) => Promise<never>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Longer than the transaction timeout (64 T1, RFC 3261 17.1.1.2). */
+const RESPONSE_TIMEOUT_MS = 40_000;
+
+const PHRASES: Readonly<Record<number, string>> = {
+  100: 'Trying',
+  180: 'Ringing',
+  200: 'OK',
+  408: 'Request Timeout',
+  480: 'Temporarily Unavailable',
+  481: 'Call/Transaction Does Not Exist',
+  486: 'Busy Here',
+  487: 'Request Terminated',
+  488: 'Not Acceptable Here',
+  603: 'Decline',
+};
+
+function phraseOf(status: number): string {
+  return PHRASES[status] ?? 'Failed';
+}
+
+/** Whether the status means that the remote party no longer has the dialog (RFC 3261 12.2.1.2). */
+function isGone(status: number): boolean {
+  return status === 481 || status === 408;
+}
+
+/**
+ * Whether the engine does not know the dialog: it crashed and found no record in live state, or the call has just ended
+ * (drachtio-srf 5.0.29).
+ */
+function isUnknownToEngine(error: unknown): boolean {
+  return error instanceof Error && (error as { readonly code?: unknown }).code === 'ENODIALOG';
+}
+
+/** Whether this is the engine's own BYE for an expired session (RFC 4028 10, RFC 3326) rather than a hang-up. */
+function isSessionExpiry(bye: SrfRequest | undefined): boolean {
+  return /cause=408\b/.test((bye && header(bye, 'Reason')) ?? '');
+}
+
+/** Waits for the final response. drachtio-srf's promise resolves on the first response, which may be a 100 (5.0.29). */
+function finalResponseTo(dialog: SrfDialog, options: object): Promise<SrfResponse> {
+  return new Promise((resolve, reject) => {
+    dialog.request(options, (error, response) => {
+      if (response === undefined) reject(error ?? new Error('no response'));
+      else if (response.status >= 200) resolve(response);
+    });
+  });
+}
+
+export class InDialogRequests {
+  readonly #options: InDialogOptions;
+  readonly #srf: SrfApi;
+  readonly #legs: LegTable;
+
+  constructor(options: InDialogOptions) {
+    this.#options = options;
+    this.#srf = options.srf;
+    this.#legs = options.legs;
+  }
+
+  /** Stores the leg ID with the dialog so that the next process can adopt it. */
+  registerDialog(leg: Leg, dialog: SrfDialog): void {
+    this.watch(leg, dialog);
+    storePayload(this.#srf, dialog.id, leg.legId).catch((error: unknown) => {
+      this.#options.log.debug({ err: error, leg: leg.legId }, 'the engine keeps nothing with the dialog');
+    });
+  }
+
+  watch(leg: Leg, dialog: SrfDialog): void {
+    const { legId } = leg;
+    leg.dialog = dialog;
+    dialog.on('destroy', (request: SrfRequest | undefined, reason?: string) => {
+      this.#legs.ended(legId, reason ?? 'hung up', isSessionExpiry(request));
+    });
+    const onOffer = this.#options.guarded((request, response) => {
+      this.#onOffer(leg, dialog, request, response);
+    }, legId);
+    dialog.on('modify', onOffer);
+    dialog.on('update', onOffer);
+    dialog.on(
+      'refer',
+      this.#options.guarded((request, response) => {
+        // From the second REFER on, the `id` parameter tells the phone which one is meant (RFC 3515 2.4.6).
+        const id = Number.parseInt(request.get('CSeq'), 10);
+        leg.referral = leg.referral === undefined ? 'refer' : `refer;id=${String(id)}`;
+        const status = this.#legs.listener?.onReferral(legId, this.#referralOf(request)) ?? 503;
+        response.send(status, undefined, {});
+      }, legId),
+    );
+    dialog.on(
+      'info',
+      this.#options.guarded((request, response) => {
+        response.send(200, undefined, {});
+        const key = dtmfDigitOfInfo(request.body);
+        if (key !== undefined) this.#legs.emit({ kind: 'key', legId, key });
+      }, legId),
+    );
+    // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
+    if (!dialog.connected) this.#legs.ended(legId, 'hung up at once');
+  }
+
+  /**
+   * Handles a re-INVITE or UPDATE. A re-INVITE without SDP gets our sendrecv offer, even after a hold, and its answer
+   * arrives in the ACK (RFC 3261 14.2).
+   */
+  #onOffer(leg: Leg, dialog: SrfDialog, request: SrfRequest, response: SrfResponse): void {
+    const { legId } = leg;
+    const { body, method } = request;
+    const headers = { Contact: dialog.local.contact };
+    const accept = (sdp: string): void => {
+      response.send(200, undefined, {
+        headers: { ...headers, 'Content-Type': 'application/sdp' },
+        body: sdp,
+      });
+    };
+    if (body === undefined || body === '') {
+      // An UPDATE without a body only refreshes the session timer.
+      if (method === 'UPDATE') response.send(200, undefined, { headers });
+      else {
+        const offer = this.#legs.listener?.onOfferAsked(dialog.local.sdp) ?? dialog.local.sdp;
+        const sequence = Number.parseInt(request.get('CSeq'), 10);
+        const onAck = (ack: SrfRequest): void => {
+          // Skip the ACK of the previous INVITE, which may have been read together with this one.
+          if (Number.parseInt(ack.get('CSeq'), 10) < sequence) return;
+          dialog.off('ack', onAck);
+          this.#onAnswer(leg, dialog, offer, sdpIn(ack.body ?? ''));
+        };
+        dialog.on('ack', onAck);
+        accept(offer);
+      }
+      return;
+    }
+    const answered =
+      this.#legs.listener?.onRenegotiation(legId, sdpIn(body), dialog.local.sdp) ??
+      Promise.resolve({ status: 503 });
+    answered.then(
+      (answer) => {
+        if ('status' in answer) {
+          response.send(answer.status, undefined, {});
+          return;
+        }
+        dialog.local.sdp = answer.sdp;
+        accept(answer.sdp);
+      },
+      (error: unknown) => {
+        this.#options.log.error({ leg: legId, err: error }, 're-INVITE could not be answered');
+        response.send(500, undefined, {});
+      },
+    );
+  }
+
+  /** Applies the answer in an ACK as if it were an offer. The party already has the SDP that we would respond with. */
+  #onAnswer({ legId }: Leg, dialog: SrfDialog, offer: string, sdp: string): void {
+    if (sdp === '') return;
+    this.#legs.listener?.onRenegotiation(legId, sdp, offer).then(
+      (answer) => {
+        if ('sdp' in answer) dialog.local.sdp = answer.sdp;
+      },
+      (error: unknown) => {
+        this.#options.log.error({ leg: legId, err: error }, 'the answer to our offer is lost');
+      },
+    );
+  }
+
+  #referralOf(request: SrfRequest): Referral {
+    const referTo = header(request, 'Refer-To') ?? '';
+    return { number: userOf(referTo), replaced: replacedBy(referTo) };
+  }
+
+  /**
+   * Sets the dialog's credentials. A carrier may challenge any request (RFC 3261 22), even in an inbound or adopted
+   * call.
+   */
+  setCredentials(legId: string, dialog: SrfDialog): void {
+    const credentials = this.#legs.listener?.credentialsFor(legId);
+    if (credentials !== undefined) dialog.auth = answerOnce(credentials);
+  }
+
+  renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
+    const leg = this.#legs.get(legId);
+    const asked = (leg?.negotiation ?? Promise.resolve()).then(() => this.#renegotiate(legId, newSdp));
+    if (leg !== undefined) leg.negotiation = asked.catch(() => undefined);
+    return asked;
+  }
+
+  async #renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
+    const dialog = this.#legs.get(legId)?.dialog;
+    if (dialog?.connected !== true) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
+    const sdp = newSdp ?? dialog.local.sdp;
+    const headers = { Contact: dialog.local.contact };
+    // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
+    const { status, body = '' } = await this.#requestWithin(legId, dialog, {
+      method: 'INVITE',
+      body: sdp,
+      headers,
+    });
+    if (status !== 200) throw signallingErrors.SIGNALLING_REFUSED({ leg: legId, status });
+    dialog.local.sdp = sdp;
+    return sdpIn(body);
+  }
+
+  probeDialog(legId: string): void {
+    const dialog = this.#legs.get(legId)?.dialog;
+    if (dialog?.connected !== true) return;
+    // Send no offer, because a phone may answer one with a new SRTP key that the other party would not know.
+    const headers = { Contact: dialog.local.contact };
+    this.#requestWithin(legId, dialog, { method: 'UPDATE', headers }).catch((error: unknown) => {
+      this.#options.log.debug({ err: error, leg: legId }, 'nobody says whether the call is there');
+    });
+  }
+
+  async #requestWithin(legId: string, dialog: SrfDialog, options: object): Promise<SrfResponse> {
+    this.setCredentials(legId, dialog);
+    const asked = finalResponseTo(dialog, options).catch(async (error: unknown) => {
+      if (isUnknownToEngine(error)) await this.#options.endUnknown(legId, dialog);
+      throw error;
+    });
+    const response = await this.#awaitResponse(legId, asked);
+    if (isGone(response.status)) {
+      this.destroy(dialog);
+      this.#legs.ended(legId, 'the other side does not know the call', true);
+    }
+    return response;
+  }
+
+  /**
+   * Awaits a response with a timeout. It would never arrive from a phone that sends only 100 or from a crashed engine.
+   */
+  async #awaitResponse(legId: string, asked: Promise<SrfResponse>): Promise<SrfResponse> {
+    const { clock } = this.#options;
+    const refused = (status: number, cause?: unknown): Error =>
+      signallingErrors.SIGNALLING_REFUSED({ leg: legId, status }, cause);
+    const isOver = new AbortController();
+    const late = clock.sleep(RESPONSE_TIMEOUT_MS, isOver.signal).then(() => {
+      throw refused(504);
+    });
+    try {
+      return await Promise.race([whileConnected(this.#srf, asked), late]);
+    } catch (error) {
+      throw isOperatingError(error) ? error : refused(503, error);
+    } finally {
+      isOver.abort();
+      late.catch(() => undefined);
+    }
+  }
+
+  notifyReferral(legId: string, status: number): void {
+    const { dialog, referral = 'refer' } = this.#legs.get(legId) ?? {};
+    if (dialog?.connected !== true) return;
+    const state = status < 200 ? 'active;expires=60' : 'terminated;reason=noresource';
+    const headers = {
+      Event: referral,
+      'Subscription-State': state,
+      'Content-Type': 'message/sipfrag;version=2.0',
+    };
+    dialog
+      .request({ method: 'NOTIFY', headers, body: `SIP/2.0 ${String(status)} ${phraseOf(status)}\r\n` })
+      .catch(() => undefined);
+  }
+
+  forget(legId: string): void {
+    const leg = this.#legs.remove(legId);
+    if (leg?.dialog === undefined) return;
+    leg.dialog.removeAllListeners();
+    this.#srf.removeDialog(leg.dialog);
+  }
+
+  destroy(dialog: SrfDialog): void {
+    dialog.destroy().catch((error: unknown) => {
+      // The remote party hung up at the same moment.
+      this.#options.log.debug({ err: error }, 'BYE was not needed');
+    });
+  }
+}

@@ -1,0 +1,86 @@
+/** The legs of this process, keyed by leg ID, and the delivery of their events to call control. */
+import type { Timer } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { LegEvent, SignallingListener } from '../ports/signalling-port.js';
+import type { OutgoingLeg } from './outgoing-leg.js';
+import type { SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
+
+/** An INVITE that has no final response. */
+export interface Incoming {
+  readonly request: SrfRequest;
+  readonly response: SrfResponse;
+}
+
+export interface Leg {
+  readonly legId: string;
+  incoming?: Incoming;
+  /** Whether a ringing response has been sent. */
+  isRungBack?: boolean;
+  /** Timer for the next `serving` keepalive to the engine. */
+  serving?: Timer;
+  /** Called when the INVITE has been redelivered or the leg is removed. */
+  onBack?: () => void;
+  outgoing?: OutgoingLeg;
+  dialog?: SrfDialog;
+  /** The Event header for NOTIFYs about the leg's last REFER. */
+  referral?: string;
+  /** Serialises re-INVITEs (RFC 3261 14.1), because another call may still be offering media to the same party. */
+  negotiation?: Promise<unknown>;
+}
+
+export class LegTable {
+  readonly #legs = new Map<string, Leg>();
+  readonly #log: Log;
+  /** The receiver of leg events; undefined until signalling has started. */
+  listener: SignallingListener | undefined;
+
+  constructor(log: Log) {
+    this.#log = log;
+  }
+
+  get size(): number {
+    return this.#legs.size;
+  }
+
+  get(legId: string): Leg | undefined {
+    return this.#legs.get(legId);
+  }
+
+  has(legId: string): boolean {
+    return this.#legs.has(legId);
+  }
+
+  values(): Iterable<Leg> {
+    return this.#legs.values();
+  }
+
+  /** Creates a leg that has no INVITE or dialog yet. */
+  add(legId: string): Leg {
+    const leg: Leg = { legId };
+    this.#legs.set(legId, leg);
+    return leg;
+  }
+
+  /** Removes a leg and releases anything that is waiting for it. */
+  remove(legId: string): Leg | undefined {
+    const leg = this.#legs.get(legId);
+    this.#legs.delete(legId);
+    leg?.onBack?.();
+    return leg;
+  }
+
+  /** Delivers a leg event. An exception must not propagate into a drachtio-srf timer or promise. */
+  emit(event: LegEvent): void {
+    try {
+      this.listener?.onLeg(event);
+    } catch (error) {
+      this.#log.error({ err: error, leg: event.legId }, 'an event of the leg was lost');
+    }
+  }
+
+  /** Removes a leg and reports that it has ended, unless it was already removed. */
+  ended(legId: string, cause: string, isLost = false): void {
+    if (this.remove(legId) === undefined) return;
+    this.emit({ kind: 'ended', legId, cause, isLost });
+  }
+}

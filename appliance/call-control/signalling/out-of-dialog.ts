@@ -1,0 +1,137 @@
+/** Sends and receives the requests that create no dialog: OPTIONS and REGISTER. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type {
+  OutgoingRegistration,
+  ProbeAnswer,
+  RegisterAnswer,
+  SignallingListener,
+} from '../ports/signalling-port.js';
+import { answerOnce } from './answer-challenge.js';
+import { CAPABILITY_HEADERS } from './outgoing-leg.js';
+import { header, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
+import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-values.js';
+import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
+
+const PROBE_TIMEOUT_MS = 4000;
+/** The reason phrase with which our engine reports an untrusted certificate (docs/sip-engine.md). */
+const UNTRUSTED = 'Certificate Not Trusted';
+/** Maximum number of contacts in one REGISTER, which the limit on bindings does not cover. */
+const CONTACTS_MAX = 10;
+
+function registerHeaders({ status, contacts, minExpiresSeconds }: RegisterAnswer): Record<string, string> {
+  if (status === 423) return { 'Min-Expires': String(minExpiresSeconds ?? 60) };
+  if (status !== 200 || contacts.length === 0) return {};
+  const list = contacts.map(({ uri, expiresSeconds }) => `<${uri}>;expires=${String(expiresSeconds)}`);
+  return { Contact: list.join(', ') };
+}
+
+export class OutOfDialogRequests {
+  readonly #srf: SrfApi;
+  readonly #clock: Clock;
+
+  constructor(srf: SrfApi, clock: Clock) {
+    this.#srf = srf;
+    this.#clock = clock;
+  }
+
+  onOptions(response: SrfResponse): void {
+    response.send(200, undefined, { headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE } });
+  }
+
+  onRegister(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
+    const user = authenticatedUser(header(request, 'Authorization'));
+    const isRemoveAll = header(request, 'Contact')?.trim() === '*';
+    const parsed = request.has('Contact') && !isRemoveAll ? request.getParsedHeader('Contact') : [];
+    const contacts = readContacts(parsed);
+    if (user === undefined || contacts === undefined || contacts.length > CONTACTS_MAX) {
+      response.send(user === undefined ? 403 : 400, undefined, {});
+      return;
+    }
+    const expires = header(request, 'Expires');
+    const asked = expires !== undefined && /^\d{1,10}$/.test(expires) ? Number(expires) : undefined;
+    const answer = listener.onRegister({
+      user,
+      aor: userOf(header(request, 'To') ?? ''),
+      isRemoveAll: isRemoveAll && asked === 0,
+      contacts: contacts.map((one) => ({ ...one, expiresSeconds: one.expiresSeconds ?? asked })),
+      sipCallId: request.get('Call-ID'),
+      cseq: Number.parseInt(request.get('CSeq'), 10) || 0,
+      source: sourceOf(request),
+    });
+    response.send(answer.status, undefined, { headers: registerHeaders(answer) });
+  }
+
+  probe(uri: string): Promise<ProbeAnswer> {
+    return new Promise((resolve) => {
+      const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
+        resolve({ status: 408, isUntrusted: false });
+      });
+      const end = (status: number, reason = ''): void => {
+        timer.cancel();
+        resolve({ status, isUntrusted: reason === UNTRUSTED });
+      };
+      // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
+      // attached.
+      this.#request(uri, { method: 'OPTIONS', headers: {} }, (error, request) => {
+        if (error !== null || request === undefined) end(503);
+        else
+          request.on('response', ({ status, reason }: SrfResponse) => {
+            if (status >= 200) end(status, reason);
+          });
+      });
+    });
+  }
+
+  /**
+   * drachtio-srf throws synchronously without a connection to the engine, which would crash the process from a periodic
+   * request.
+   */
+  #request(uri: string, options: object, callback: Parameters<SrfApi['request']>[2]): void {
+    try {
+      this.#srf.request(uri, options, callback);
+    } catch (error) {
+      callback(error as Error, undefined);
+    }
+  }
+
+  register(registration: OutgoingRegistration): Promise<{ status: number; expiresSeconds: number }> {
+    const { registrar, aor, contact, localAddress, expiresSeconds, credentials, sipCallId, cseq } =
+      registration;
+    const options = {
+      method: 'REGISTER',
+      headers: {
+        To: `<${aor}>`,
+        From: `<${aor}>`,
+        Contact: `<${contact}>`,
+        Expires: String(expiresSeconds),
+        'Call-ID': sipCallId,
+        CSeq: `${String(cseq)} REGISTER`,
+        'X-Send-From': localAddress,
+      },
+      ...(credentials === undefined ? {} : { auth: answerOnce(credentials) }),
+    };
+    return new Promise((resolve) => {
+      const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
+        resolve({ status: 408, expiresSeconds: 0 });
+      });
+      // The callback is called again for the request that answers a challenge.
+      this.#request(registrar, options, (error, request) => {
+        if (error !== null || request === undefined) {
+          timer.cancel();
+          resolve({ status: 503, expiresSeconds: 0 });
+          return;
+        }
+        request.on('response', (response: SrfResponse) => {
+          const { status } = response;
+          if (status < 200) return;
+          timer.cancel();
+          const isTooBrief = status === 423 && response.has('Min-Expires');
+          const seconds = isTooBrief
+            ? Number.parseInt(response.get('Min-Expires'), 10)
+            : grantedSeconds(response, contact, expiresSeconds);
+          resolve({ status, expiresSeconds: seconds });
+        });
+      });
+    });
+  }
+}
