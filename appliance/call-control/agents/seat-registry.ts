@@ -7,14 +7,8 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { dispatchNodeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
-import { verifyPin } from '../../../firmware-config/secrets/telephony-secrets.js';
-import {
-  applyRegister,
-  DEFAULT_REGISTRAR_RULES,
-  liveBindings,
-  planDevices,
-  type Binding,
-} from './model/bindings.js';
+import { AgentCommands, type CommandOutcome } from './agent-commands.js';
+import type { Binding } from './model/bindings.js';
 import {
   nextAgentState,
   openSeat,
@@ -30,6 +24,10 @@ import { PinLocks } from './pin-lockout.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { PersistedSeat } from './model/stored-seat.js';
 import type { SeatMessage } from './model/seat-messages.js';
+import type { SeatEntry } from './seat-entry.js';
+import { isReachable, SeatRegistrar } from './seat-registrar.js';
+
+export type { CommandOutcome };
 
 export interface SeatListener {
   onSeats(facts: readonly SeatUpdate[]): void;
@@ -70,50 +68,12 @@ export interface SeatRegistryOptions {
   readonly listener: SeatListener;
 }
 
-/** The result of a command; each value names a prompt that the agent hears. */
-export type CommandOutcome =
-  | 'loginOk'
-  | 'loginWrong'
-  | 'loginLocked'
-  | 'loggedOut'
-  | 'readyOk'
-  | 'notReadyOk'
-  | 'dispositionOk'
-  | 'notLoggedIn'
-  /** The seat's current call must end first. */
-  | 'inCall'
-  /** The code is not in the hospital's list. */
-  | 'unknownCode'
-  /** There is no call to attach the disposition to. */
-  | 'nothingToNote'
-  /** Another node dispatches the seat. */
-  | 'notNow';
-
 export interface ListedSeat extends SeatUpdate {
   readonly extension: string;
   /** The agent will be logged out when the call ends. */
   readonly isLeaving: boolean;
   /** The last queue call has no disposition yet. */
   readonly hasCallToNote: boolean;
-}
-
-interface SeatEntry {
-  seat: TelephonySeat;
-  /** The node that dispatches the seat while both nodes are up. */
-  readonly home: string;
-  /** Registrations on this node. */
-  bindings: readonly Binding[];
-  /** Registrations on the partner. */
-  partnerBindings: readonly Binding[];
-  state: AgentState;
-  /**
-   * The calls that the seat is in, inbound or outbound. For a seat that the partner dispatches, only this node's calls.
-   */
-  readonly calls: Set<string>;
-  /** The subset of `calls` that is on the partner. */
-  readonly partnerCalls: Set<string>;
-  /** An ended queue call whose wrap-up starts once the seat's other calls have ended. */
-  wrapUpCallId: string | undefined;
 }
 
 const POLL_INTERVAL_MS = 1000;
@@ -126,6 +86,8 @@ export class SeatRegistry {
   readonly #byExtension: ReadonlyMap<string, TelephonySeat>;
   #agents: ReadonlyMap<string, TelephonyAgent>;
   readonly pins: PinLocks;
+  readonly #registrar: SeatRegistrar;
+  readonly #commands: AgentCommands;
   /** Seats with changes that have not been reported to the ACD yet. */
   readonly #unreported = new Set<SeatEntry>();
   #isBatching = false;
@@ -138,7 +100,7 @@ export class SeatRegistry {
 
   constructor(options: SeatRegistryOptions) {
     this.#options = options;
-    const { telephony, clock, node, partner, listener } = options;
+    const { telephony, clock, node, partner, listener, log } = options;
     this.nodes = partner === undefined ? [node] : [node, partner].toSorted();
     this.#seats = new Map(
       telephony.seats.map((seat) => [
@@ -166,6 +128,30 @@ export class SeatRegistry {
       onPublish: (id, attempts) => {
         listener.onPublish({ kind: 'pinAttempts', id, attempts });
       },
+    });
+    this.#registrar = new SeatRegistrar({
+      persist: (entry) => {
+        this.#persist(entry);
+      },
+      notifyAcd: (entry) => {
+        this.#notifyAcd(entry);
+      },
+      listener,
+      clock,
+      log,
+    });
+    this.#commands = new AgentCommands({
+      telephony,
+      pins: this.pins,
+      findAgent: (agentId) => this.#agents.get(agentId),
+      apply: (entry, event) => {
+        this.#apply(entry, event);
+      },
+      leaveOtherSeats: (entry, agentId) => {
+        this.#leaveOtherSeats(entry, agentId);
+      },
+      listener,
+      log,
     });
   }
 
@@ -277,18 +263,11 @@ export class SeatRegistry {
     const entry = this.#seats.get(message.seatId);
     if (entry === undefined) return;
     switch (message.kind) {
-      case 'bindings': {
-        const before = entry.partnerBindings;
-        entry.partnerBindings = message.bindings;
-        this.#notifyAcd(entry);
-        this.#detectPhoneRestart(entry, before, message.bindings);
+      case 'bindings':
+        this.#registrar.setPartnerBindings(entry, message.bindings);
         break;
-      }
       case 'yourBindings':
-        if (entry.bindings.length > 0) break;
-        entry.bindings = message.bindings;
-        this.#persist(entry);
-        this.#notifyAcd(entry);
+        this.#registrar.restoreFromPartner(entry, message.bindings);
         break;
       case 'seatState':
         // A node that has just started may not know yet that its address has moved.
@@ -387,8 +366,7 @@ export class SeatRegistry {
   devicesOf(seatId: string): readonly (readonly string[])[] {
     const entry = this.#seats.get(seatId);
     if (entry === undefined) return [];
-    // Flows to this node are tried before flows to the partner.
-    return planDevices([entry.bindings, entry.partnerBindings], this.#options.clock.wallMs());
+    return this.#registrar.devicesOf(entry);
   }
 
   /** Lists the seats' states for the panel. */
@@ -408,60 +386,13 @@ export class SeatRegistry {
   register(seat: TelephonySeat, request: RegisterRequest): RegisterAnswer {
     const entry = this.#seats.get(seat.id);
     if (entry === undefined) return { status: 404, contacts: [] };
-    const { clock, log } = this.#options;
-    const wasReachable = isReachable(entry, clock.wallMs());
-    const before = entry.bindings;
-    const { bindings, answer } = applyRegister(before, request, clock.wallMs(), DEFAULT_REGISTRAR_RULES);
-    entry.bindings = bindings;
-    // Log the source address; it is the only trace of where a stolen password is used from.
-    for (const { uri } of bindings)
-      if (!before.some((one) => one.uri === uri))
-        log.info({ seat: seat.id, contact: uri, address: request.source.address }, 'phone registered');
-    if (wasReachable !== isReachable(entry, clock.wallMs())) this.#notifyAcd(entry);
-    this.#persist(entry);
-    this.#options.listener.onPublish({ kind: 'bindings', seatId: seat.id, bindings });
-    this.#detectPhoneRestart(entry, before, bindings);
-    return answer;
-  }
-
-  /** Detects a phone restart: a phone keeps the same REGISTER Call-ID until it restarts (RFC 3261 10.2). */
-  #detectPhoneRestart({ seat }: SeatEntry, before: readonly Binding[], now: readonly Binding[]): void {
-    const known = new Set(before.map(({ sipCallId }) => sipCallId));
-    if (now.some(({ sipCallId }) => !known.has(sipCallId)))
-      this.#options.listener.onPhoneStateUncertain(seat.id);
+    return this.#registrar.register(entry, request);
   }
 
   /** Executes a command that an agent dialled on this node or the partner. Never rejects. */
   async command(seatId: string, command: FeatureCommand): Promise<CommandOutcome> {
     const entry = this.#seats.get(seatId);
-    return entry !== undefined && this.#isOurs(entry) ? this.#command(entry, command) : 'notNow';
-  }
-
-  async #command(entry: SeatEntry, command: FeatureCommand): Promise<CommandOutcome> {
-    if (command.kind === 'login') return this.#login(entry, command.agentId, command.pin);
-    if (entry.state.agentId === undefined) return 'notLoggedIn';
-    const { notReadyReasons, dispositions } = this.#options.telephony;
-    switch (command.kind) {
-      case 'logout':
-        this.#apply(entry, { kind: 'logout' });
-        return 'loggedOut';
-      case 'ready':
-        this.#apply(entry, { kind: 'ready' });
-        return 'readyOk';
-      case 'notReady':
-        if (command.reason !== '' && !isListed(command.reason, notReadyReasons)) return 'unknownCode';
-        this.#apply(entry, { kind: 'notReady', reason: command.reason });
-        return 'notReadyOk';
-      case 'disposition': {
-        const { pendingDispositionCallId, callId = pendingDispositionCallId } = entry.state;
-        if (callId === undefined) return 'nothingToNote';
-        if (!isListed(command.code, dispositions)) return 'unknownCode';
-        this.#apply(entry, { kind: 'disposition', callId, code: command.code });
-        return 'dispositionOk';
-      }
-      case 'emergency':
-        return 'notLoggedIn';
-    }
+    return entry !== undefined && this.#isOurs(entry) ? this.#commands.execute(entry, command) : 'notNow';
   }
 
   /** Sets a seat to not ready after the ACD has counted too many missed calls. */
@@ -532,30 +463,6 @@ export class SeatRegistry {
   callClosed(callId: string): void {
     for (const { seat, calls } of this.#seats.values())
       if (calls.has(callId)) this.callEnded(seat.id, callId, false);
-  }
-
-  async #login(entry: SeatEntry, agentId: string, pin: string): Promise<CommandOutcome> {
-    const { log } = this.#options;
-    const ids = [`person:${agentId}`, `seat:${entry.seat.id}`];
-    const known = this.#agents.get(agentId);
-    if (!this.pins.begin(ids)) {
-      log.warn({ seat: entry.seat.id, agent: agentId }, 'login is locked');
-      return 'loginLocked';
-    }
-    const isRight = known !== undefined && (await verifyPin(pin, known.pinHash));
-    if (isRight) this.pins.succeed(ids);
-    else {
-      log.warn({ seat: entry.seat.id, agent: agentId }, 'wrong PIN');
-      return 'loginWrong';
-    }
-    // This includes a call that began before the login; otherwise the ACD would see the seat as free.
-    if (entry.state.name === 'talking' || entry.calls.size > 0) {
-      this.#options.listener.onPhoneStateUncertain(entry.seat.id);
-      return 'inCall';
-    }
-    this.#leaveOtherSeats(entry, agentId);
-    this.#apply(entry, { kind: 'login', agentId });
-    return 'loginOk';
   }
 
   /** An agent can be logged in at only one seat. */
@@ -710,22 +617,6 @@ export class SeatRegistry {
   #applyExpiries(entry: SeatEntry, nowWallMs: number): void {
     if (entry.state.wrapUpUntilWallMs !== undefined && this.#isOurs(entry))
       this.#apply(entry, { kind: 'tick' });
-    const { bindings, partnerBindings } = entry;
-    entry.bindings = liveBindings(bindings, nowWallMs);
-    entry.partnerBindings = liveBindings(partnerBindings, nowWallMs);
-    const left = entry.bindings.length + entry.partnerBindings.length;
-    if (left === bindings.length + partnerBindings.length) return;
-    this.#options.log.info({ seat: entry.seat.id, left }, 'registration has lapsed');
-    this.#notifyAcd(entry);
-    this.#options.listener.onPhoneStateUncertain(entry.seat.id);
+    this.#registrar.removeExpired(entry, nowWallMs);
   }
-}
-
-/** Whether a code is valid. An empty list accepts every code. */
-function isListed(code: string, list: readonly { readonly code: string }[]): boolean {
-  return list.length === 0 || list.some((one) => one.code === code);
-}
-
-function isReachable({ bindings, partnerBindings }: SeatEntry, nowWallMs: number): boolean {
-  return [bindings, partnerBindings].some((some) => liveBindings(some, nowWallMs).length > 0);
 }

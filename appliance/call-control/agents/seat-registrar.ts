@@ -1,0 +1,93 @@
+/** Maintains the SIP registrations of the seats' phones, both on this node and on the partner. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
+import {
+  applyRegister,
+  DEFAULT_REGISTRAR_RULES,
+  liveBindings,
+  planDevices,
+  type Binding,
+} from './model/bindings.js';
+import type { SeatEntry } from './seat-entry.js';
+import type { SeatListener } from './seat-registry.js';
+
+export interface SeatRegistrarOptions {
+  readonly persist: (entry: SeatEntry) => void;
+  readonly notifyAcd: (entry: SeatEntry) => void;
+  readonly listener: Pick<SeatListener, 'onPublish' | 'onPhoneStateUncertain'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Whether the seat has an unexpired registration on either node. */
+export function isReachable({ bindings, partnerBindings }: SeatEntry, nowWallMs: number): boolean {
+  return [bindings, partnerBindings].some((some) => liveBindings(some, nowWallMs).length > 0);
+}
+
+export class SeatRegistrar {
+  readonly #options: SeatRegistrarOptions;
+
+  constructor(options: SeatRegistrarOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the seat's SIP URIs, grouped by device. */
+  devicesOf(entry: SeatEntry): readonly (readonly string[])[] {
+    // Flows to this node are tried before flows to the partner.
+    return planDevices([entry.bindings, entry.partnerBindings], this.#options.clock.wallMs());
+  }
+
+  /** Applies a REGISTER that this node has received. */
+  register(entry: SeatEntry, request: RegisterRequest): RegisterAnswer {
+    const { seat } = entry;
+    const { clock, log } = this.#options;
+    const wasReachable = isReachable(entry, clock.wallMs());
+    const before = entry.bindings;
+    const { bindings, answer } = applyRegister(before, request, clock.wallMs(), DEFAULT_REGISTRAR_RULES);
+    entry.bindings = bindings;
+    // Log the source address; it is the only trace of where a stolen password is used from.
+    for (const { uri } of bindings)
+      if (!before.some((one) => one.uri === uri))
+        log.info({ seat: seat.id, contact: uri, address: request.source.address }, 'phone registered');
+    if (wasReachable !== isReachable(entry, clock.wallMs())) this.#options.notifyAcd(entry);
+    this.#options.persist(entry);
+    this.#options.listener.onPublish({ kind: 'bindings', seatId: seat.id, bindings });
+    this.#detectPhoneRestart(entry, before, bindings);
+    return answer;
+  }
+
+  /** Replaces the seat's registrations on the partner. */
+  setPartnerBindings(entry: SeatEntry, bindings: readonly Binding[]): void {
+    const before = entry.partnerBindings;
+    entry.partnerBindings = bindings;
+    this.#options.notifyAcd(entry);
+    this.#detectPhoneRestart(entry, before, bindings);
+  }
+
+  /** Restores this node's registrations from the partner's replica, unless the seat already has one here. */
+  restoreFromPartner(entry: SeatEntry, bindings: readonly Binding[]): void {
+    if (entry.bindings.length > 0) return;
+    entry.bindings = bindings;
+    this.#options.persist(entry);
+    this.#options.notifyAcd(entry);
+  }
+
+  removeExpired(entry: SeatEntry, nowWallMs: number): void {
+    const { bindings, partnerBindings } = entry;
+    entry.bindings = liveBindings(bindings, nowWallMs);
+    entry.partnerBindings = liveBindings(partnerBindings, nowWallMs);
+    const left = entry.bindings.length + entry.partnerBindings.length;
+    if (left === bindings.length + partnerBindings.length) return;
+    this.#options.log.info({ seat: entry.seat.id, left }, 'registration has lapsed');
+    this.#options.notifyAcd(entry);
+    this.#options.listener.onPhoneStateUncertain(entry.seat.id);
+  }
+
+  /** Detects a phone restart: a phone keeps the same REGISTER Call-ID until it restarts (RFC 3261 10.2). */
+  #detectPhoneRestart({ seat }: SeatEntry, before: readonly Binding[], now: readonly Binding[]): void {
+    const known = new Set(before.map(({ sipCallId }) => sipCallId));
+    if (now.some(({ sipCallId }) => !known.has(sipCallId)))
+      this.#options.listener.onPhoneStateUncertain(seat.id);
+  }
+}
