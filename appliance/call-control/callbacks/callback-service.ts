@@ -498,7 +498,7 @@ export class CallbackService {
       await media.answerAlone({ mediaCallId, legTag: caller.legId }, sdp);
     } catch (error) {
       this.#log.error({ err: error, leg: caller.legId }, 'the seat has no media');
-      if (this.#rings.has(caller.legId)) this.#drop(ring);
+      if (this.#rings.has(caller.legId)) this.#refused(ring);
       return;
     }
     if (!this.#rings.has(caller.legId)) return;

@@ -398,6 +398,20 @@ spec('callbacks', (it) => {
     assert.is(Object.values(bench.queue.state.entries).length, 1);
   });
 
+  it('release the seat and ring again when rtpengine fails after the seat has answered', async () => {
+    const bench = new Bench();
+    bench.seat();
+    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    assert.is(await bench.take(), 'INVITE n2-0 from 13800138000');
+    // Wait until the emergency rings all seats; from then on its offer has no timeout.
+    assert.is(await bench.take(settings().emergencyRingAllAfterMs), '');
+    bench.isRelayUnhealthy = true;
+    bench.desk.onLeg({ kind: 'answered', legId: 'n2-0', sdp: 'x' });
+    assert.is(await bench.take(), 'end n2-0, close m-n2');
+    bench.isRelayUnhealthy = false;
+    assert.is(await bench.take(600_000), 'INVITE n3-0 from 13800138000');
+  });
+
   it('set a seat to not ready when its phone keeps rejecting without ringing', async () => {
     const bench = new Bench();
     bench.desk.keep(callOf(PATIENT), place, 'lost');
