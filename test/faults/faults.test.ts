@@ -47,7 +47,7 @@ const EXPECTED: readonly RegExp[] = [
   // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
   // Call control loses and regains the link to its partner.
-  /^calls\.log: .*"msg":"(node link is down|its seats are dispatched by)"/,
+  /^calls\.log: .*"msg":"(node link is down|seat dispatch moved to the holder of the service address)"/,
   // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
   /"LIVE_STATE_AWAY".* within 500 ms/,
   /"message":"Connection timeout".*"msg":"redis is away, not logged again"/,

@@ -82,8 +82,7 @@ export class Acd {
     for (const seat of seats) if (isFree(seat)) onPublish({ kind: 'seat', seat });
     if (event.kind === 'callHandled') this.#publishHandlingTimes(event.departmentId);
     for (const effect of effects) {
-      if (effect.kind === 'ignored')
-        log.debug({ event: effect.event, why: effect.why }, 'queue has nothing to do');
+      if (effect.kind === 'ignored') log.debug({ event: effect.event, why: effect.why }, 'ACD event ignored');
       else if (effect.kind !== 'rang') onEffect(effect);
     }
   }

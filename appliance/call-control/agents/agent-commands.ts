@@ -83,7 +83,7 @@ export class AgentCommands {
     const ids = [`person:${agentId}`, `seat:${entry.seat.id}`];
     const known = this.#options.findAgent(agentId);
     if (!this.#options.pins.begin(ids)) {
-      log.warn({ seat: entry.seat.id, agent: agentId }, 'login is locked');
+      log.warn({ seat: entry.seat.id, agent: agentId }, 'login rejected: locked after too many wrong PINs');
       return 'loginLocked';
     }
     const isRight = known !== undefined && (await verifyPin(pin, known.pinHash));

@@ -53,7 +53,7 @@ export class FeatureCodeCall {
       if (await this.#answer(leg)) await this.#playPrompt(leg, prompt);
     } catch (error) {
       // The command still takes effect; the phone gets a rejection instead of the prompt.
-      log.warn({ err: error, leg: legId }, 'the prompt cannot be played');
+      log.warn({ err: error, leg: legId }, 'failed to play the prompt');
       signalling.refuse(legId, 503);
     } finally {
       signalling.end(legId);

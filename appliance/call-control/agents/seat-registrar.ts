@@ -79,7 +79,7 @@ export class SeatRegistrar {
     entry.partnerBindings = liveBindings(partnerBindings, nowWallMs);
     const left = entry.bindings.length + entry.partnerBindings.length;
     if (left === bindings.length + partnerBindings.length) return;
-    this.#options.log.info({ seat: entry.seat.id, left }, 'registration has lapsed');
+    this.#options.log.info({ seat: entry.seat.id, left }, 'phone registration expired');
     this.#options.notifyAcd(entry);
     this.#options.listener.onPhoneStateUncertain(entry.seat.id);
   }

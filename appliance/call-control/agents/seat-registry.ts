@@ -299,7 +299,7 @@ export class SeatRegistry {
     this.#generations.set(home, generation);
     if (this.#holderOf(home) === holder) return;
     const { node, listener, log } = this.#options;
-    log.warn({ home, holder }, 'its seats are dispatched by');
+    log.warn({ home, holder }, 'seat dispatch moved to the holder of the service address');
     this.#holders.set(home, holder);
     this.batch(() => {
       this.#changeHolder(home, holder === node);
@@ -530,7 +530,7 @@ export class SeatRegistry {
         listener.onDisposition(effect.callId, undefined);
         break;
       case 'ignored':
-        log.debug({ seat: entry.seat.id, event: effect.event, why: effect.why }, 'nothing to do');
+        log.debug({ seat: entry.seat.id, event: effect.event, why: effect.why }, 'event ignored');
         break;
     }
   }

@@ -82,7 +82,7 @@ export class StoredCallbacks {
         const lost = records.filter(({ entryId }) => !isKnown(entryId));
         for (const record of lost) recall(record);
         if (lost.length > 0)
-          log.warn({ home, places: lost.length }, 'places of callbacks come from the store');
+          log.warn({ home, places: lost.length }, 'restoring callback requests from the store');
         return;
       }
       await clock.sleep(RETRY_MS);
@@ -101,7 +101,7 @@ export class StoredCallbacks {
       // Anything newer is in live state.
       return await store.findCallbacks(home, startedWallMs);
     } catch (error) {
-      log.debug({ err: error, home }, 'the store does not say who is to be called back');
+      log.debug({ err: error, home }, 'failed to read callback requests from the store');
       return undefined;
     }
   }

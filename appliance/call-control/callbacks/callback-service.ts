@@ -289,7 +289,7 @@ export class CallbackService {
     else if (event.kind === 'failed' || event.kind === 'ended') {
       const { kept, seatId } = ring;
       const status = event.kind === 'failed' ? event.status : undefined;
-      this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'the seat did not take it');
+      this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'seat did not answer the callback offer');
       this.#refused(ring, !ring.hasRung && isPhoneResponse(status) ? 'unrung' : undefined);
     }
     return true;
@@ -395,7 +395,10 @@ export class CallbackService {
     const place = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ place, callback: asked }) ?? 0);
     const callback = { ...asked, dueWallMs };
-    this.#log.info({ entry: entryId, call: callback.ofCallId, reason: callback.reason }, 'a place is kept');
+    this.#log.info(
+      { entry: entryId, call: callback.ofCallId, reason: callback.reason },
+      'callback request queued',
+    );
     const kept = { entryId, place, callback };
     this.#pending.set(entryId, kept);
     this.#record(kept, 'waiting');
@@ -485,7 +488,7 @@ export class CallbackService {
       // The offer may have been withdrawn in the meantime.
       if (this.#rings.has(legId)) signalling.call({ ...route, legId, sdp });
     } catch (error) {
-      this.#log.error({ err: error, leg: legId }, 'nothing can be offered to the seat');
+      this.#log.error({ err: error, leg: legId }, 'failed to create an SDP offer for the seat');
       if (this.#rings.has(legId)) this.#refused(ring);
     }
   }
@@ -497,7 +500,7 @@ export class CallbackService {
     try {
       await media.answerAlone({ mediaCallId, legTag: caller.legId }, sdp);
     } catch (error) {
-      this.#log.error({ err: error, leg: caller.legId }, 'the seat has no media');
+      this.#log.error({ err: error, leg: caller.legId }, 'failed to set up media for the seat that answered');
       if (this.#rings.has(caller.legId)) this.#refused(ring);
       return;
     }
@@ -529,7 +532,7 @@ export class CallbackService {
     this.#rings.delete(state.caller.legId);
     signalling.end(state.caller.legId, isTaken);
     media.close(state.mediaCallId).catch((error: unknown) => {
-      this.#log.debug({ err: error }, 'the relay has nothing of the ring');
+      this.#log.debug({ err: error }, 'failed to close the rtpengine session of the callback offer');
     });
   }
 }

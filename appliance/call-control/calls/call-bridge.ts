@@ -161,7 +161,7 @@ export class CallBridge {
       this.#rebuildIfSessionChanged(isOut, mediaCallId);
       return isOut;
     } catch (error) {
-      this.#call.log.error({ err: error }, 'the caller cannot be answered');
+      this.#call.log.error({ err: error }, 'failed to answer the caller');
       this.#call.apply({ kind: 'callerAnswerFailed', status: statusOf(error) });
       return false;
     }
@@ -185,7 +185,7 @@ export class CallBridge {
       if (this.#call.state().ringing[legId] !== undefined)
         signalling.call({ ...rest, legId, sdp, oldInviteUntilMs: this.#oldInviteUntilMs });
     } catch (error) {
-      this.#call.log.error({ err: error, leg: legId }, 'nothing can be offered to the leg');
+      this.#call.log.error({ err: error, leg: legId }, 'failed to create an SDP offer for the leg');
       const { caller, ringing } = this.#call.state();
       // The caller's own offer is at fault, so no other seat could take it. After a 488 the caller may try another
       // offer.
@@ -303,7 +303,7 @@ export class CallBridge {
       this.#call.apply({ kind: 'joined', legId, sdp });
       if (!isDirectMedia) this.#recovery.checkPort(answer);
     } catch (error) {
-      this.#call.log.error({ err: error, leg: legId }, 'the parties cannot be joined');
+      this.#call.log.error({ err: error, leg: legId }, 'failed to bridge the legs');
       this.#call.apply({ kind: 'joinFailed', legId, status: statusOf(error) });
     }
   }

@@ -181,7 +181,7 @@ export class CallSession {
     },
     close: ({ reason }) => void this.#close(reason),
     ignored: ({ event, why }) => {
-      this.#log.debug({ event, why }, 'nothing to do');
+      this.#log.debug({ event, why }, 'event ignored');
     },
   };
 
@@ -241,7 +241,7 @@ export class CallSession {
   #abort(error: unknown): void {
     const { media, signalling, house } = this.#options;
     const { caller, other, joining, ringing, callId, mediaCallId } = this.#state;
-    this.#log.error({ err: error }, 'the call is given up');
+    this.#log.error({ err: error }, 'call aborted after an internal error');
     this.#events.length = 0;
     this.#state = { ...this.#state, name: 'ended', endReason: 'internalError' };
     this.#bridge.forgetOffers();
@@ -383,7 +383,7 @@ export class CallSession {
     try {
       act();
     } catch (error) {
-      this.#log.error({ err: error }, 'the end of the call was not taken by all');
+      this.#log.error({ err: error }, 'cleanup failed after the call ended');
     }
   }
 
@@ -391,7 +391,7 @@ export class CallSession {
     try {
       await act();
     } catch (error) {
-      this.#log.warn({ err: error }, 'the call goes on without it');
+      this.#log.warn({ err: error }, 'media or signalling operation failed; the call continues');
     }
   }
 }

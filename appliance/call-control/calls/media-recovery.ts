@@ -129,7 +129,7 @@ export class MediaRecovery {
       const lastSdp = signalling.lastSentSdp(legId);
       if (lastSdp === undefined || isSameKey(sdp, lastSdp, offer)) return agreed;
       const reinvite = this.reinvite(legId, offer, 0).catch((error: unknown) => {
-        this.#call.log.warn({ err: error, leg: legId }, 'the other party does not take the new key');
+        this.#call.log.warn({ err: error, leg: legId }, 'the other party did not accept the new SRTP key');
       });
       // Limit the wait, because the offering party and all rtpengine commands of this call are blocked meanwhile.
       const answered = await Promise.race([reinvite, clock.sleep(REINVITE_TIMEOUT_MS)]);
@@ -186,7 +186,7 @@ export class MediaRecovery {
     const { legId, isAnswered } = this.#call.state().caller;
     if (!isAnswered || this.#isRenewing || this.#reinvitePending.has(legId)) return;
     if (!isAtOtherPort(this.#options.signalling.lastSentSdp(legId) ?? '', answer)) return;
-    this.#call.log.warn({ leg: legId }, 'the relay has the caller at another port than he was told');
+    this.#call.log.warn({ leg: legId }, 'rtpengine changed the port of the caller; rebuilding the media');
     this.#call.apply({ kind: 'mediaLost' });
   }
 

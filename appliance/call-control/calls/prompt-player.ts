@@ -10,7 +10,7 @@ const GREETING_AFTER_MS = 300;
 /** Upper limit on the wait for each file of a closing announcement. */
 const CLOSING_ANNOUNCEMENT_MS_MAX = 15_000;
 /** A shared abort reason; otherwise each abort creates an error with a stack trace. */
-const GONE = new Error('the caller has gone');
+const GONE = new Error('the caller has hung up or the call was handed off');
 
 export class PromptPlayer {
   readonly #call: CallContext;
@@ -170,7 +170,7 @@ export class PromptPlayer {
       );
       return lengthMs;
     } catch (error) {
-      this.#call.log.error({ err: error, file }, 'a recording cannot be played');
+      this.#call.log.error({ err: error, file }, 'failed to play an announcement file');
       return 0;
     }
   }

@@ -101,7 +101,10 @@ export class ActiveConfig<T extends object> {
       }
     } catch (error) {
       if (saved === undefined)
-        log.error({ err: error, kind }, 'what was accepted last cannot be read: the node goes by its set-up');
+        log.error(
+          { err: error, kind },
+          'failed to read the last accepted config; using the config from setup',
+        );
       else this.#reject(saved, error);
     }
     return this.#document;
@@ -180,7 +183,7 @@ export class ActiveConfig<T extends object> {
       else await this.#accept(active.version, active.json);
     } catch (error) {
       if (this.#errorLog.isDue())
-        log.warn({ err: error, kind }, 'the store does not say which version is active');
+        log.warn({ err: error, kind }, 'failed to read the active config version from the store');
       this.#isFollowing = false;
     }
   }
@@ -218,7 +221,10 @@ export class ActiveConfig<T extends object> {
     } catch (error) {
       this.#reject(wanted, error);
       if (await acceptTogether()) return;
-      log.error({ err: error, kind, version }, 'a version does not fit this node: the one before stays');
+      log.error(
+        { err: error, kind, version },
+        'config version is not valid on this node; keeping the previous version',
+      );
       return;
     }
     await this.take(wanted, document);
@@ -237,13 +243,13 @@ export class ActiveConfig<T extends object> {
     this.#document = document;
     this.#refused = null;
     if (!isSame) onAccepted(document);
-    log.info({ kind, version }, 'the node goes by this version');
+    log.info({ kind, version }, 'config version activated');
     try {
       await file.write(this.#accepted);
     } catch (error) {
       log.error(
         { err: error, kind, version },
-        'what was accepted is not on the disk: a start without a store has the one before',
+        'failed to save the accepted config; a restart without the store will use the previous version',
       );
     }
   }

@@ -185,7 +185,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
       configs.every(({ accepted }) => accepted.status().refused === null) || (await this.#set.accept());
     this.#isOpen = true;
     if (!isConsistent) {
-      const problem = 'what was accepted last does not fit together: the node goes by what fits by itself';
+      const problem =
+        'the last accepted configs are inconsistent; using only those that are valid on their own';
       this.#options.log.error(problem);
       for (const config of configs) await config.open();
       // Clear the rejections so that the store's versions are tried again.
@@ -209,7 +210,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   #check(question: ChangeToCheck): Promise<string> {
     return this.#isOpen
       ? this.#options.check(question)
-      : Promise.reject(new Error('it is of another release'));
+      : Promise.reject(new Error('the config was validated by another release'));
   }
 
   #checkCompatible(kind: ConfigKind, telephony: Telephony, routing: Routing): void {

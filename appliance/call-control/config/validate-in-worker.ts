@@ -21,7 +21,7 @@ export async function checkInWorker(question: ChangeToCheck): Promise<string> {
     worker.once('message', resolve);
     worker.once('error', reject);
     worker.once('exit', () => {
-      reject(new Error(`the check of a ${question.kind} document ended without an answer`));
+      reject(new Error(`the worker that validates the ${question.kind} config exited without a result`));
     });
   });
   if ('error' in answer) throw new OperatingError(answer.error);

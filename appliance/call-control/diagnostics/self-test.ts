@@ -45,7 +45,7 @@ export class SelfTest {
     const { node, facts, clock, log } = this.#options;
     const startedMs = clock.monotonicMs();
     let warned: string | undefined;
-    let last: string | undefined = 'its call control has just started';
+    let last: string | undefined = 'call control has just started';
     // Overwrite any passing result that the previous process left.
     facts.put('selfTest', node, { why: last });
     for (;;) {
@@ -55,9 +55,10 @@ export class SelfTest {
       if (this.#isStopped) return;
       if (why !== last) facts.put('selfTest', node, { why: why ?? null });
       if (clock.monotonicMs() - startedMs >= STARTING_MS) {
-        if (why !== undefined && why !== warned) log.warn({ why }, 'the call to ourselves has failed');
+        if (why !== undefined && why !== warned) log.warn({ why }, 'self-test call failed');
         warned = why;
-      } else if (why !== undefined && why !== last) log.info({ why }, 'the call to ourselves has to wait');
+      } else if (why !== undefined && why !== last)
+        log.info({ why }, 'self-test call has not passed yet during start-up');
       last = why;
       await clock.sleep(why === undefined ? TEST_INTERVAL_MS : RETRY_MS);
     }
@@ -73,8 +74,9 @@ export class SelfTest {
    */
   async #findFault(): Promise<string | undefined> {
     const { isEngineConnected, hasCopies, media, newMediaCallId, openParty } = this.#options;
-    if (!(await this.#until(isEngineConnected))) return 'call control has no SIP engine';
-    if (!(await this.#until(hasCopies))) return 'its media relay does not know the calls of the partner yet';
+    if (!(await this.#until(isEngineConnected))) return 'call control is not connected to the SIP engine';
+    if (!(await this.#until(hasCopies)))
+      return 'the media relay has not replicated the calls of the partner yet';
     const mediaCallId = newMediaCallId();
     const parties: TonePartyPort[] = [];
     try {
@@ -83,13 +85,13 @@ export class SelfTest {
       const other = await openParty(OTHER_HZ);
       parties.push(other);
       const [leg, otherLeg] = ['one', 'other'].map((legTag) => ({ mediaCallId, legTag }));
-      if (leg === undefined || otherLeg === undefined) return 'there are no parties';
+      if (leg === undefined || otherLeg === undefined) return 'the self-test call has no legs';
       other.sendToneTo(await media.offerInside(leg, one.sdp, otherLeg.legTag));
       one.sendToneTo(await media.joinTo(leg, one.sdp, otherLeg, other.sdp, undefined));
       const areHeard = await this.#until(() => one.hears(OTHER_HZ) && other.hears(ONE_HZ));
-      return areHeard ? undefined : 'a call through its media relay is silent';
+      return areHeard ? undefined : 'a test call through the media relay has no audio';
     } catch (error) {
-      return `its media relay takes no call: ${error instanceof Error ? error.message : String(error)}`;
+      return `the media relay cannot set up a call: ${error instanceof Error ? error.message : String(error)}`;
     } finally {
       for (const party of parties) party.close();
       await media.close(mediaCallId).catch(() => undefined);

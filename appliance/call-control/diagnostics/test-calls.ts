@@ -172,8 +172,8 @@ export class TestCalls {
     if (trunk === undefined || !this.list().some((one) => one.number === number))
       throw applianceErrors.CALLS_BAD_ORDER({
         field: trunk === undefined ? 'trunk' : 'number',
-        problem: 'it is not tested',
-        fix: 'Name a number and a trunk of the list of test calls.',
+        problem: 'it is not configured for test calls',
+        fix: 'Choose a number and a trunk from the list of test calls.',
       });
     if (this.#isRunning) throw applianceErrors.CALLS_TEST_RUNS({});
     this.#isRunning = true;
@@ -309,7 +309,7 @@ export class TestCalls {
       const outcome = state === 'silent' ? 'notReturned' : state === 'heard' ? 'silentOut' : 'silentIn';
       return { outcome, status: undefined, returnedMs };
     } catch (error) {
-      this.#log.warn({ err: error }, 'a test call was not sent');
+      this.#log.warn({ err: error }, 'failed to place a test call');
       return { outcome: 'notSent', status: undefined, returnedMs };
     } finally {
       answered.stop();
@@ -357,7 +357,7 @@ export class TestCalls {
         await this.#until(() => ended.isOver(), ANSWER_TIMEOUT_MS);
       } else isTest = await this.#until(() => ended.isOver(), HANGUP_TIMEOUT_MS);
     } catch (error) {
-      this.#log.warn({ err: error }, 'what came back of a test call was not answered');
+      this.#log.warn({ err: error }, 'failed to answer the inbound leg of a test call');
     } finally {
       party?.close();
       if (isTest) signalling.end(legId);
@@ -419,7 +419,7 @@ export class TestCalls {
 
   async #closeMedia(mediaCallId: string): Promise<void> {
     await this.#options.media.close(mediaCallId).catch((error: unknown) => {
-      this.#log.debug({ err: error }, 'the relay has nothing of the test call');
+      this.#log.debug({ err: error }, 'failed to close the rtpengine session of the test call');
     });
   }
 }

@@ -55,7 +55,7 @@ export class DelayedOffers {
         if (this.#open.has(legId)) return { kind: 'answered', sdp, hasRelay: isKnown === true };
       }
     } catch (error) {
-      log.warn({ err: error, leg: legId }, 'a caller who offers nothing cannot be answered');
+      log.warn({ err: error, leg: legId }, 'failed to answer an INVITE without SDP');
       outcome = { kind: 'refused', status: 503 };
       signalling.refuse(legId, outcome.status);
     } finally {
@@ -81,7 +81,7 @@ export class DelayedOffers {
       return await act();
     } catch (error) {
       if (leg.isEmergency !== true) throw error;
-      this.#options.log.error({ err: error, leg: leg.legTag }, 'an emergency is answered without the relay');
+      this.#options.log.error({ err: error, leg: leg.legTag }, 'answering an emergency without rtpengine');
       return undefined;
     }
   }

@@ -50,7 +50,7 @@ export async function openDtmfListener(
       onPress(press);
     } catch (error) {
       // An exception in a socket handler would crash the process that handles every call.
-      log.error({ err: error, leg: press.leg.legTag }, 'a key is lost');
+      log.error({ err: error, leg: press.leg.legTag }, 'failed to handle a DTMF digit');
     }
   });
   await new Promise<void>((resolve, reject) => {
@@ -59,7 +59,7 @@ export async function openDtmfListener(
   });
   socket.removeAllListeners('error');
   socket.on('error', (error) => {
-    log.warn({ err: error }, 'keys are not heard');
+    log.warn({ err: error }, 'DTMF listener socket error');
   });
   return {
     port: socket.address().port,

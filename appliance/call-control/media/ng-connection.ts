@@ -47,7 +47,7 @@ export class NgConnection {
     });
     one.on('error', (error: unknown) => {
       // These are refused connections and responses that arrived after their deadline.
-      log.debug({ err: error }, 'connection to rtpengine');
+      log.debug({ err: error }, 'rtpengine connection error');
     });
     one.on('close', () => {
       // Disable the package's own reconnect, which is too slow and would run alongside ours.
@@ -73,7 +73,7 @@ export class NgConnection {
     const answer = await this.#sendWithRetry(command, options);
     if (answer['result'] === 'ok' || answer['result'] === 'pong') return answer;
     const { 'error-reason': errorReason } = answer;
-    const reason = typeof errorReason === 'string' ? errorReason.slice(0, 200) : 'it gives no reason';
+    const reason = typeof errorReason === 'string' ? errorReason.slice(0, 200) : 'no reason given';
     throw mediaErrors.MEDIA_REFUSED({ command, reason });
   }
 
@@ -103,7 +103,7 @@ export class NgConnection {
     let onClose: (() => void) | undefined;
     const broken = new Promise<never>((_resolve, reject) => {
       onClose = () => {
-        reject(new Error('the connection broke'));
+        reject(new Error('the connection was lost'));
       };
       one.once('close', onClose);
     });

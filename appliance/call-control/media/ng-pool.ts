@@ -159,8 +159,9 @@ export class NgPool {
     if (this.#isHung === isHung) return;
     this.#isHung = isHung;
     const { log } = this.#options;
-    if (isHung) log.error({}, 'rtpengine does not answer: new calls go elsewhere, emergencies without it');
-    else log.info({}, 'rtpengine answers again');
+    if (isHung)
+      log.error({}, 'rtpengine is not responding; new calls are redirected and emergencies bypass it');
+    else log.info({}, 'rtpengine is responding again');
     // Fail pending commands now; otherwise an emergency whose offer was just sent would wait for another full deadline.
     if (isHung) for (const giveUp of this.#aborts) giveUp();
   }

@@ -179,7 +179,7 @@ export class RtpengineMedia implements MediaPort {
       });
       return await readCopy(mediaCallId);
     } catch (error) {
-      log.debug({ err: error, mediaCallId }, 'the relay has made no copy of the call');
+      log.debug({ err: error, mediaCallId }, 'failed to replace the rtpengine session with a replica');
       return false;
     }
   }
@@ -467,7 +467,7 @@ export class RtpengineMedia implements MediaPort {
         onEvent({ kind: 'returned', mediaCallIds: before.filter((mediaCallId) => known.has(mediaCallId)) });
       return true;
     } catch (error) {
-      log.warn({ err: error }, 'rtpengine does not say which calls it has');
+      log.warn({ err: error }, 'failed to list the rtpengine sessions');
       return false;
     }
   }

@@ -117,7 +117,7 @@ export function withOneCodec(sdp: string): string {
   );
   if (audio === undefined || format === undefined) {
     const offered = [...codecs.values()].filter((name) => name !== '').join(', ');
-    throw mediaErrors.MEDIA_NO_CODEC({ offered: offered === '' ? 'nothing that we know' : offered });
+    throw mediaErrors.MEDIA_NO_CODEC({ offered: offered === '' ? 'no known codec' : offered });
   }
   return keepCodec(description, audio, format);
 }

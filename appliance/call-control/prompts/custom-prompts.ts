@@ -61,7 +61,7 @@ export class CustomPrompts {
         index.map(([prompt, sha256]) => [prompt, `${files.recordings}/${sha256}.wav`] as const),
       );
     } catch (error) {
-      log.error({ err: error }, 'the list of recorded prompts cannot be read: those from before are played');
+      log.error({ err: error }, 'failed to read the list of custom prompts; keeping the previous list');
     }
   }
 }

@@ -80,7 +80,7 @@ type Fail = (error: Error) => void;
 /** The request got no response because the connection to the engine is missing or broke. */
 export class EngineGone extends Error {
   constructor() {
-    super('the connection to the SIP engine broke before it answered');
+    super('the connection to the SIP engine was lost before it replied');
   }
 }
 
@@ -121,7 +121,7 @@ function command(
   const agent = agentOf(srf);
   const [[socket, connection] = []] = agent.mapServer;
   if (socket === undefined || connection === undefined)
-    return Promise.reject(new Error('there is no connection to the SIP engine'));
+    return Promise.reject(new Error('not connected to the SIP engine'));
   return new Promise((resolve, reject) => {
     const waitingHere = pendingOn(socket).add(reject);
     connection.pendingRequests.set(agent.wp.send(socket, commandLine), ([outcome, field = '']) => {
@@ -130,7 +130,7 @@ function command(
         const answer: unknown = field === '' ? undefined : JSON.parse(field);
         onAnswer(answer);
         resolve(answer);
-      } else reject(new Error(`the SIP engine refuses ${commandLine.split('|', 1)[0] ?? ''}: ${field}`));
+      } else reject(new Error(`the SIP engine rejected ${commandLine.split('|', 1)[0] ?? ''}: ${field}`));
     });
   });
 }

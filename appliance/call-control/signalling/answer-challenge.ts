@@ -22,7 +22,7 @@ export function answerOnce({ username, password }: Credentials) {
     const sentAuthorization = valueOf(request, isProxyChallenge ? 'Proxy-Authorization' : 'Authorization');
     const wasAlreadySent = sentAuthorization !== '' && realmOf(sentAuthorization) === realmOf(challenge);
     if (wasAlreadySent && !/\bstale="?true\b/i.test(challenge))
-      answer(new Error('these credentials were refused'));
+      answer(new Error('the credentials were rejected'));
     else {
       // Within a dialog drachtio-srf would sign a placeholder URI, which a carrier that compares the two URIs rejects
       // (RFC 7616 3.4.6).

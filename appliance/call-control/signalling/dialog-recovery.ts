@@ -136,7 +136,7 @@ export class DialogRecovery {
         this.#subscriptions.resume(dialog, payload, this.#legs.listener);
       });
     } catch (error) {
-      this.#options.log.debug({ err: error }, 'who watches seats is not known yet');
+      this.#options.log.debug({ err: error }, 'failed to adopt BLF subscriptions');
     }
   }
 
@@ -181,7 +181,10 @@ export class DialogRecovery {
     this.#inDialog.forget(legId);
     if (dialog === undefined) return;
     forgetDialog(this.#srf, dialog.id).catch((error: unknown) => {
-      this.#options.log.warn({ err: error, leg: legId }, 'the engine keeps a dialog that has gone');
+      this.#options.log.warn(
+        { err: error, leg: legId },
+        'failed to remove a handed-off dialog from the SIP engine',
+      );
     });
   }
 }

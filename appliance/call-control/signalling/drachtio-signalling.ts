@@ -74,7 +74,8 @@ export class DrachtioSignalling implements SignallingPort {
     this.#legs.listener = listener;
     const { host, port, secret, log } = this.#options;
     this.#srf.on('connect', (error: unknown) => {
-      if (error !== null && error !== undefined) log.error({ err: error }, 'the SIP engine refuses us');
+      if (error !== null && error !== undefined)
+        log.error({ err: error }, 'the SIP engine rejected the connection');
       else {
         this.#recovery.reclaim();
         this.#incoming.awaitCallers();
@@ -87,7 +88,7 @@ export class DrachtioSignalling implements SignallingPort {
       listener.onEngine(false);
     });
     this.#srf.on('error', (error: unknown) => {
-      log.warn({ err: error }, 'connection to the SIP engine');
+      log.warn({ err: error }, 'SIP engine connection error');
     });
     this.#srf.invite(
       this.#guarded((request, response) => {
@@ -117,7 +118,7 @@ export class DrachtioSignalling implements SignallingPort {
       this.#srf.disconnect();
     } catch (error) {
       // drachtio-srf throws if it is not connected, which in a signal handler would prevent an orderly shutdown.
-      this.#options.log.debug({ err: error }, 'there is no SIP engine to take leave of');
+      this.#options.log.debug({ err: error }, 'disconnect skipped: not connected to the SIP engine');
     }
   }
 
@@ -286,7 +287,10 @@ export class DrachtioSignalling implements SignallingPort {
       try {
         handle(request, response);
       } catch (error) {
-        this.#options.log.error({ err: error, leg: legId, method: request.method }, 'request given up');
+        this.#options.log.error(
+          { err: error, leg: legId, method: request.method },
+          'SIP request handler failed',
+        );
         if (!response.finalResponseSent) response.send(500, undefined, {});
         if (legId === undefined) return;
         this.end(legId);

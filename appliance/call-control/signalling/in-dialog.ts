@@ -87,7 +87,7 @@ export class InDialogRequests {
   registerDialog(leg: Leg, dialog: SrfDialog): void {
     this.watch(leg, dialog);
     storePayload(this.#srf, dialog.id, leg.legId).catch((error: unknown) => {
-      this.#options.log.debug({ err: error, leg: leg.legId }, 'the engine keeps nothing with the dialog');
+      this.#options.log.debug({ err: error, leg: leg.legId }, 'failed to store the leg ID with the dialog');
     });
   }
 
@@ -121,7 +121,7 @@ export class InDialogRequests {
       }, legId),
     );
     // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
-    if (!dialog.connected) this.#legs.ended(legId, 'hung up at once');
+    if (!dialog.connected) this.#legs.ended(legId, 'hung up immediately');
   }
 
   /**
@@ -182,7 +182,7 @@ export class InDialogRequests {
         if ('sdp' in answer) dialog.local.sdp = answer.sdp;
       },
       (error: unknown) => {
-        this.#options.log.error({ leg: legId, err: error }, 'the answer to our offer is lost');
+        this.#options.log.error({ leg: legId, err: error }, 'failed to apply the SDP answer in an ACK');
       },
     );
   }
@@ -230,7 +230,7 @@ export class InDialogRequests {
     // Send no offer, because a phone may answer one with a new SRTP key that the other party would not know.
     const headers = { Contact: dialog.local.contact };
     this.#requestWithin(legId, dialog, { method: 'UPDATE', headers }).catch((error: unknown) => {
-      this.#options.log.debug({ err: error, leg: legId }, 'nobody says whether the call is there');
+      this.#options.log.debug({ err: error, leg: legId }, 'dialog probe failed');
     });
   }
 
@@ -243,7 +243,7 @@ export class InDialogRequests {
     const response = await this.#awaitResponse(legId, asked);
     if (isGone(response.status)) {
       this.destroy(dialog);
-      this.#legs.ended(legId, 'the other side does not know the call', true);
+      this.#legs.ended(legId, 'the remote party no longer has the dialog', true);
     }
     return response;
   }

@@ -145,7 +145,7 @@ export class IncomingLegs {
         await this.#untilRedelivered(leg, incoming);
         return this.answer(legId, sdp);
       }
-      this.#options.log.info({ leg: legId, err: error }, 'the caller has gone before the answer');
+      this.#options.log.info({ leg: legId, err: error }, 'caller hung up before the call was answered');
       this.#legs.ended(legId, 'cancelled');
       return false;
     }
@@ -163,7 +163,7 @@ export class IncomingLegs {
         await this.#untilRedelivered(leg, incoming);
         return this.answerWithOffer(legId, offer);
       }
-      this.#options.log.info({ leg: legId, err: error }, 'the caller has gone before our offer');
+      this.#options.log.info({ leg: legId, err: error }, 'caller hung up before the SDP offer was sent');
       return undefined;
     }
   }
@@ -185,7 +185,7 @@ export class IncomingLegs {
         { localSdp: offer, headers: CAPABILITY_HEADERS },
         (error, dialog) => {
           if (dialog === undefined) {
-            reject(error ?? new Error('the engine has made no dialog'));
+            reject(error ?? new Error('the SIP engine created no dialog'));
             return;
           }
           delete leg.incoming;
@@ -234,7 +234,7 @@ export class IncomingLegs {
     const { incoming } = this.#legs.get(legId) ?? {};
     if (incoming === undefined) return;
     sendElsewhere(this.#srf, incoming.request).catch((error: unknown) => {
-      this.#options.log.debug({ err: error, leg: legId }, 'the caller has no other way');
+      this.#options.log.debug({ err: error, leg: legId }, 'failed to redirect the caller to the fallback');
     });
   }
 

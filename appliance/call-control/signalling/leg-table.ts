@@ -74,7 +74,7 @@ export class LegTable {
     try {
       this.listener?.onLeg(event);
     } catch (error) {
-      this.#log.error({ err: error, leg: event.legId }, 'an event of the leg was lost');
+      this.#log.error({ err: error, leg: event.legId }, 'leg event handler failed');
     }
   }
 

@@ -235,7 +235,7 @@ export class OutgoingLeg {
         if (sent !== undefined) cancelRequest(sent);
         // Hang up if the callee still answers.
         answered.then(dismiss, ignore);
-        reject(Object.assign(new Error('nobody is there'), { status: 408 }));
+        reject(Object.assign(new Error('no response from the device'), { status: 408 }));
       };
       timer = this.#clock.schedule(FIRST_RESPONSE_TIMEOUT_MS, () => {
         if (!hasResponded) giveUp();

@@ -96,7 +96,7 @@ export class Subscriptions {
       listener.onSubscribed(dialog.id, asked.target, nameOf(asked.event), false);
       if (seconds === 0) this.#expire(dialog.id);
     } catch (error) {
-      this.#log.debug({ err: error }, 'a phone has gone before its subscription');
+      this.#log.debug({ err: error }, 'failed to accept a subscription');
     }
   }
 
@@ -158,7 +158,10 @@ export class Subscriptions {
     const { event, target, untilMs } = known;
     const untilWallMs = Math.round(this.#clock.wallMs() + untilMs - this.#clock.monotonicMs());
     storePayload(this.#srf, id, `${event} ${target} ${String(untilWallMs)}`).catch((error: unknown) => {
-      this.#log.debug({ err: error, subscription: id }, 'the engine keeps nothing with the subscription');
+      this.#log.debug(
+        { err: error, subscription: id },
+        'failed to store the subscription state in the SIP engine',
+      );
     });
   }
 
@@ -214,7 +217,7 @@ export class Subscriptions {
         this.#end(id);
       }
     } catch (error) {
-      this.#log.debug({ err: error, subscription: id }, 'a phone was not told');
+      this.#log.debug({ err: error, subscription: id }, 'failed to send a NOTIFY');
     }
   }
 }

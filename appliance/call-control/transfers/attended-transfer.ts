@@ -115,7 +115,7 @@ export class AttendedTransfers {
     if (leg.party.kind === 'seat') seats.callBegan(leg.party.seatId, leg.legId);
     call.apply({ kind: 'legGiven', legId: leg.legId });
     const timer = clock.schedule(HANDOVER_TIMEOUT_MS, () => {
-      log.warn({ leg: leg.legId }, 'nobody has taken whom he asked for');
+      log.warn({ leg: leg.legId }, 'consulted leg was not taken over before the timeout; hanging up');
       if (this.#finishHandover(leg.legId)) signalling.end(leg.legId);
     });
     this.#pendingHandovers.set(leg.legId, { leg, timer });
@@ -136,7 +136,7 @@ export class AttendedTransfers {
         return;
       }
     } catch (error) {
-      log.warn({ err: error, leg: legId }, 'a party of a call that has moved cannot be read');
+      log.warn({ err: error, leg: legId }, 'failed to read the dialog of a detached leg; hanging up');
     }
     // Hanging up is better than leaving the party in silence.
     signalling.end(legId);
@@ -157,7 +157,7 @@ export class AttendedTransfers {
   }): void {
     const { signalling, clock, log } = this.#options;
     const timer = clock.schedule(DETACHED_LEG_TIMEOUT_MS, () => {
-      log.warn({ leg: legId }, 'nobody misses a party that has come after its call');
+      log.warn({ leg: legId }, 'detached leg was not claimed before the timeout; hanging up');
       void this.#adoptDetachedLeg(legId).then(() => {
         signalling.end(legId);
       });
@@ -193,7 +193,7 @@ export class AttendedTransfers {
       await signalling.takeLeg(legId, detached.record, detached.home);
       return true;
     } catch (error) {
-      log.warn({ err: error, leg: legId }, 'a party of a call that has come here cannot be taken');
+      log.warn({ err: error, leg: legId }, 'failed to adopt a detached leg');
       return false;
     }
   }
@@ -242,7 +242,10 @@ export class AttendedTransfers {
       if (isHere) this.#finishHandover(legId);
       else partner.send({ kind: 'legTaken', legId });
     } catch (error) {
-      log.error({ err: error, leg: byLegId }, 'whoever was consulted cannot be brought into the call');
+      log.error(
+        { err: error, leg: byLegId },
+        'attended transfer failed: cannot move the consulted leg into the call',
+      );
       signalling.notifyReferral(byLegId, 503);
     }
   }

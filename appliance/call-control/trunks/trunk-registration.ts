@@ -155,11 +155,11 @@ export class TrunkRegistrar {
       sinceWallMs: hasChanged ? clock.wallMs() : sinceWallMs,
     };
     if (!hasChanged) return;
-    if (isRegistered) log.info(entry.registration, 'registered at a carrier');
+    if (isRegistered) log.info(entry.registration, 'registered with the carrier');
     else
       log.error(
         entry.registration,
-        'a carrier has not registered us, its calls do not come here: look at user, password file and network',
+        'trunk registration failed, so its inbound calls cannot arrive; check the user name, password file and network',
       );
   }
 }

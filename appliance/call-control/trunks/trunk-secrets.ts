@@ -17,7 +17,7 @@ export async function readTrunkSecrets(
     } catch (error) {
       log.error(
         { err: error, trunk: id, passwordFile },
-        'the password of a trunk cannot be read: its carrier will refuse us',
+        'failed to read the trunk password; authentication with the carrier will fail',
       );
     }
   }

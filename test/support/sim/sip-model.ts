@@ -496,7 +496,7 @@ export class SignallingModel implements SignallingPort {
     if (leg.line.state !== 'over') return sdp;
     this.#engine.drop(leg);
     this.emit({ kind: 'ended', legId, cause: '481' });
-    throw new Error('the other side does not know the call');
+    throw new Error('the remote party no longer has the dialog');
   }
 
   #fail(leg: EngineLeg, status: number): void {

@@ -112,7 +112,7 @@ function applyToEntry(draft: DispatchDraft, event: EntryEvent): void {
   const entry = draft.entries.get(callId);
   if (event.kind === 'entryRestored') restore(draft, entry, event.entry);
   else if (event.kind === 'entryArrived') arrive(draft, entry, event);
-  else if (entry === undefined) draft.ignore(event.kind, 'it does not wait here');
+  else if (entry === undefined) draft.ignore(event.kind, 'the call is not queued on this node');
   else if (event.kind === 'entryLeft') {
     draft.withdrawAll(entry, 'callerGone');
     draft.entries.delete(callId);
@@ -128,7 +128,7 @@ function arrive(
   { entry, trigger, urgentSinceWallMs }: Extract<EntryEvent, { readonly kind: 'entryArrived' }>,
 ): void {
   if (known !== undefined) {
-    draft.ignore('entryArrived', 'it waits already');
+    draft.ignore('entryArrived', 'the call is already queued');
     return;
   }
   const opened = draft.put(openEntry(entry, draft.nowWallMs), {});
@@ -173,7 +173,7 @@ function raise(
   sinceWallMs = draft.nowWallMs,
 ): void {
   if (entry.emergency !== undefined) {
-    draft.ignore('emergencyRaised', 'it is one already');
+    draft.ignore('emergencyRaised', 'the call is already an emergency');
     return;
   }
   const emergency = { sinceWallMs, trigger, isExternalRinging: false };
@@ -184,7 +184,7 @@ function raise(
 function ringOutsideAgain(draft: DispatchDraft, entry: QueueEntry): void {
   const { emergency } = entry;
   if (emergency?.isExternalRinging !== true) {
-    draft.ignore('emergencyExternalFailed', 'the outside line does not ring for it');
+    draft.ignore('emergencyExternalFailed', 'no external number is ringing for the call');
     return;
   }
   const externalRetryWallMs = draft.nowWallMs + EXTERNAL_RETRY_MS;
@@ -192,7 +192,7 @@ function ringOutsideAgain(draft: DispatchDraft, entry: QueueEntry): void {
 }
 
 function undo(draft: DispatchDraft, entry: QueueEntry): void {
-  if (entry.emergency === undefined) draft.ignore('emergencyUndone', 'it is no emergency');
+  if (entry.emergency === undefined) draft.ignore('emergencyUndone', 'the call is not an emergency');
   else draft.put(draft.withdrawAll(entry, 'escalated'), { emergency: undefined });
 }
 
@@ -201,7 +201,7 @@ type OfferEvent = Extract<DispatchEvent, { readonly kind: `offer${string}` }>;
 function applyToOffer(draft: DispatchDraft, event: OfferEvent): void {
   const { kind, offerId, seatId } = event;
   const entry = draft.findByOffer(offerId);
-  if (entry?.offer?.seatIds.includes(seatId) !== true) draft.ignore(kind, 'the offer is over');
+  if (entry?.offer?.seatIds.includes(seatId) !== true) draft.ignore(kind, 'the offer has ended');
   else if (event.kind === 'offerAccepted') accept(draft, entry, offerId, seatId);
   else if (event.kind === 'offerUnheard') skipUnresponsiveSeat(draft, entry, seatId);
   else refuse(draft, entry, event);
@@ -231,7 +231,7 @@ function refuse(
  */
 function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: string): void {
   if (entry.emergency !== undefined || !isAnotherFree(draft, entry)) {
-    draft.ignore('offerUnheard', 'there is no other for it');
+    draft.ignore('offerUnheard', 'the call is an emergency or no other seat is free');
     return;
   }
   draft.setSeat(seatId, { idleSinceWallMs: draft.nowWallMs });

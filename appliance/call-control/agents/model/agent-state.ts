@@ -133,13 +133,13 @@ function onIdle(state: AgentState, event: AgentEvent, nowWallMs: number): AgentS
   switch (event.kind) {
     case 'login':
       return state.name === 'ready' && state.agentId === event.agentId
-        ? ignore(state, event, 'logged in already')
+        ? ignore(state, event, 'the agent is already logged in')
         : logIn(state, event.agentId, nowWallMs);
     case 'logout':
       return leave(state, nowWallMs);
     case 'ready':
       return state.name === 'ready'
-        ? ignore(state, event, 'ready already')
+        ? ignore(state, event, 'the agent is already ready')
         : enter(state, 'ready', nowWallMs);
     case 'notReady':
       return enter(state, 'notReady', nowWallMs, { reason: event.reason });
@@ -151,9 +151,9 @@ function onIdle(state: AgentState, event: AgentEvent, nowWallMs: number): AgentS
     case 'disposition':
       return event.callId === state.pendingDispositionCallId
         ? noteDisposition(state, event)
-        : ignore(state, event, 'there is no call');
+        : ignore(state, event, 'the seat has no call');
     case 'callEnded':
-      return ignore(state, event, 'there is no call');
+      return ignore(state, event, 'the seat has no call');
     case 'tick':
       return stay(state, {});
   }
@@ -161,7 +161,7 @@ function onIdle(state: AgentState, event: AgentEvent, nowWallMs: number): AgentS
 
 function onLoggedOut(state: AgentState, event: AgentEvent, nowWallMs: number): AgentStep {
   if (event.kind === 'login') return logIn(state, event.agentId, nowWallMs);
-  return event.kind === 'tick' ? stay(state, {}) : ignore(state, event, 'nobody is logged in');
+  return event.kind === 'tick' ? stay(state, {}) : ignore(state, event, 'no agent is logged in');
 }
 
 function onTalking(
@@ -174,8 +174,8 @@ function onTalking(
   if (wanted !== undefined) return stay(state, wanted);
   if (event.kind === 'tick') return stay(state, {});
   if (event.kind === 'disposition' && event.callId === state.callId) return noteDisposition(state, event);
-  if (event.kind !== 'callEnded') return ignore(state, event, 'in a call');
-  if (event.callId !== state.callId) return ignore(state, event, 'it is another call');
+  if (event.kind !== 'callEnded') return ignore(state, event, 'the seat is in a call');
+  if (event.callId !== state.callId) return ignore(state, event, 'the event is for another call');
   if (!event.needsWrapUp) return enterAfterCallState(state, nowWallMs);
   const { after, reason, callId } = state;
   const pendingDispositionCallId = callId;
@@ -207,7 +207,7 @@ function onWrapUpDisposition(
   event: Extract<AgentEvent, { kind: 'disposition' }>,
   nowWallMs: number,
 ): AgentStep {
-  if (event.callId !== state.callId) return ignore(state, event, 'it is another call');
+  if (event.callId !== state.callId) return ignore(state, event, 'the event is for another call');
   const noted = noteDisposition(state, event);
   const next = enterAfterCallState(noted.state, nowWallMs);
   return { state: next.state, effects: [...noted.effects, ...next.effects] };
@@ -236,7 +236,7 @@ function onWrapUp(state: AgentState, event: AgentEvent, nowWallMs: number): Agen
       // An emergency or an outgoing call ends wrap-up but keeps a break that was due to follow it.
       return withoutDisposition(state, talk(state, event.callId, state.after, nowWallMs));
     case 'callEnded':
-      return ignore(state, event, 'writing up a call');
+      return ignore(state, event, 'the agent is in wrap-up');
   }
 }
 

@@ -34,7 +34,7 @@ export function applyToOffer(draft: CallDraft, event: OfferEvent): void {
   const { offerId, seatId } = event;
   const leg = draft.findRinging(offerId, seatId);
   if (event.kind === 'seatOffered') {
-    if (leg !== undefined) draft.ignore(event, 'it rings already');
+    if (leg !== undefined) draft.ignore(event, 'the seat is already ringing');
     else if (name === 'seeking' && place !== undefined) {
       draft.note('offered', { seat: seatId });
       draft.ring({ kind: 'seat', seatId }, offerId);
@@ -43,7 +43,8 @@ export function applyToOffer(draft: CallDraft, event: OfferEvent): void {
   }
   if (joining?.offerId === offerId && isSeat(joining.leg.party, seatId))
     settleClaim(draft, joining.leg, event);
-  else if (leg === undefined || event.kind === 'offerGranted') draft.ignore(event, 'nothing rings for it');
+  else if (leg === undefined || event.kind === 'offerGranted')
+    draft.ignore(event, 'no leg is waiting for this offer result');
   else {
     const isTaken = event.kind === 'offerWithdrawn' && event.isTaken === true;
     draft.do({ kind: 'endLeg', legId: leg.legId, ...(isTaken ? { isTaken } : {}) });
@@ -95,7 +96,7 @@ type RingingEvent = Extract<CallEvent, { readonly kind: 'legRinging' | 'legAnswe
 export function applyToRinging(draft: CallDraft, event: RingingEvent): void {
   const leg = draft.state.ringing[event.legId];
   if (leg === undefined) {
-    draft.ignore(event, 'nothing rings there');
+    draft.ignore(event, 'the leg is not ringing');
     // The answer crossed with our CANCEL.
     if (event.kind === 'legAnswered') draft.do({ kind: 'endLeg', legId: event.legId });
   } else if (event.kind === 'legRinging') hasRung(draft, leg, event.early);
@@ -225,7 +226,7 @@ type JoinEvent = Extract<CallEvent, { readonly kind: 'joined' | 'joinFailed' }>;
 export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
   const { joining } = draft.state;
   if (joining?.leg.legId !== event.legId) {
-    draft.ignore(event, 'nothing is being joined there');
+    draft.ignore(event, 'the leg is not being bridged');
     return;
   }
   if (event.kind === 'joined') joined(draft, { ...joining.leg, sdp: event.sdp ?? joining.leg.sdp });
@@ -294,7 +295,7 @@ function markConnectedCall(draft: CallDraft, event: PlaceEvent): void {
   } else if (event.kind === 'emergencyUndone' && isEmergency) {
     draft.note('emergencyUndone');
     draft.change({ isEmergency: false });
-  } else draft.ignore(event, 'it waits in no queue');
+  } else draft.ignore(event, 'the call is not queued');
 }
 
 export function applyToPlace(draft: CallDraft, event: PlaceEvent): void {

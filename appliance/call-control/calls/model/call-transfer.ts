@@ -17,7 +17,7 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   const by = draft.findLeg(byLegId);
   if (draft.state.name !== 'talking' || by === undefined) {
     if (event.isReferred) draft.do({ kind: 'notifyTransfer', legId: byLegId, status: 481 });
-    draft.ignore(event, 'nobody talks');
+    draft.ignore(event, 'the call is not connected');
     return;
   }
   const stays = draft.counterpart(byLegId) ?? by;
@@ -71,7 +71,7 @@ function giveLeg(draft: CallDraft, event: Extract<CallEvent, { kind: 'legGiven' 
   const { caller, other } = draft.state;
   const leaves = draft.findLeg(event.legId);
   if (leaves === undefined || draft.state.name !== 'talking') {
-    draft.ignore(event, 'nobody talks');
+    draft.ignore(event, 'the call is not connected');
     return;
   }
   const stays = leaves === caller ? other : caller;

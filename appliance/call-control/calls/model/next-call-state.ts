@@ -98,9 +98,9 @@ function hasClosingAnnouncement({ endReason }: CallState): boolean {
 function afterEnd(draft: CallDraft, event: CallEvent): void {
   if (event.kind === 'legAnswered') draft.do({ kind: 'endLeg', legId: event.legId });
   else if (event.kind === 'callerAnswered' && hasClosingAnnouncement(draft.state))
-    draft.ignore(event, 'he hears why, and is let go after it');
+    draft.ignore(event, 'the caller is disconnected after the closing announcement');
   else if (event.kind === 'callerAnswered') draft.do({ kind: 'endLeg', legId: draft.state.caller.legId });
-  else draft.ignore(event, 'the call is over');
+  else draft.ignore(event, 'the call has ended');
 }
 
 type Handlers = {
@@ -115,13 +115,13 @@ const HANDLERS: Handlers = {
       draft.occupySeat(draft.state.caller.party);
       leaveTransfer(draft);
       queue(draft, event.place, event.rule);
-    } else draft.ignore(event, 'somebody has answered');
+    } else draft.ignore(event, 'the call is no longer waiting');
   },
   dialled: dial,
   outsideAsked: dial,
   callerBack: (draft, event) => {
     const { legId, isAnswered } = draft.state.caller;
-    if (isAnswered) draft.ignore(event, 'it was answered');
+    if (isAnswered) draft.ignore(event, 'the caller is already answered');
     else {
       draft.changeLeg(legId, { isAnswered: event.isAnswered });
       resume(draft);
@@ -160,7 +160,7 @@ const HANDLERS: Handlers = {
   waitedTooLong: (draft, event) => {
     const { name, isEmergency, place } = draft.state;
     // The timeout crossed with an answer.
-    if (name !== 'seeking') draft.ignore(event, 'somebody has answered');
+    if (name !== 'seeking') draft.ignore(event, 'the call is no longer waiting');
     else if (isEmergency && place !== undefined) {
       // An emergency seat transferred the call to a department that did not answer it.
       draft.do({ kind: 'enqueue', place });
@@ -177,7 +177,7 @@ const HANDLERS: Handlers = {
   callbackAsked: (draft, event) => {
     const { name, place, caller } = draft.state;
     if (name !== 'seeking' || place === undefined || place.trigger !== undefined || !caller.isAnswered) {
-      draft.ignore(event, 'he does not wait, or it is an emergency');
+      draft.ignore(event, 'the caller is not answered and queued, or the call is an emergency');
       return;
     }
     draft.note('callbackAsked');
@@ -208,7 +208,7 @@ function apply(draft: CallDraft, event: CallEvent): void {
 function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'outsideAsked' }>): void {
   const { name, caller } = draft.state;
   if (name !== 'seeking') {
-    draft.ignore(event, 'somebody has answered');
+    draft.ignore(event, 'the call is no longer waiting');
     return;
   }
   if (event.kind === 'dialled') draft.occupySeat(caller.party);
@@ -237,7 +237,7 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
   else if (joining?.leg.legId === legId) {
     draft.dismiss(joining.leg, false);
     returnToWaiting(draft);
-  } else if (other?.legId !== legId) draft.ignore(event, 'it is in no call');
+  } else if (other?.legId !== legId) draft.ignore(event, 'the leg is not part of the call');
   else if (name === 'talking') draft.end('completed', legId);
   else {
     // The transferor hung up before the target answered; the transfer continues.
@@ -278,7 +278,7 @@ function renegotiated(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRe
   const { legId, sdp, isHold } = event;
   const leg = draft.findLeg(legId);
   if (leg === undefined) {
-    draft.ignore(event, 'it is in no call');
+    draft.ignore(event, 'the leg is not part of the call');
     return;
   }
   draft.changeLeg(legId, { sdp, isHolding: isHold });

@@ -43,7 +43,7 @@ function findOutside(seatId: string, calls: readonly CallState[]): string | unde
   };
   return calls.filter(isOutside).length < OUTSIDE_CALLS_MAX
     ? undefined
-    : `${seatId} has ${String(OUTSIDE_CALLS_MAX)} calls outside`;
+    : `${seatId} already has ${String(OUTSIDE_CALLS_MAX)} external calls`;
 }
 
 /**
@@ -70,5 +70,5 @@ function findSameNumber(
   const own = normaliseNumber(number, routing.numberPlan);
   return telephony.trunks.some(({ callerId }) => callerId === own)
     ? undefined
-    : `one number has ${String(limit)} calls`;
+    : `the calling number already has ${String(limit)} calls`;
 }

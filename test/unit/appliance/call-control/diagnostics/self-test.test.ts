@@ -4,7 +4,7 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-const STARTED = 'its call control has just started';
+const STARTED = 'call control has just started';
 
 class Bench {
   readonly clock = new FakeClock();
@@ -57,7 +57,7 @@ spec('self-test', (it) => {
     bench.hasCopies = false;
     void bench.test.start();
     await bench.clock.advance(10_000);
-    assert.match(String(bench.told.at(-1)), /does not know the calls of the partner/);
+    assert.match(String(bench.told.at(-1)), /has not replicated the calls of the partner/);
     bench.hasCopies = true;
     await bench.clock.advance(2000);
     assert.is(bench.told.at(-1), null);
@@ -69,7 +69,7 @@ spec('self-test', (it) => {
       bench.hasCopies = false;
       void bench.test.start();
       await bench.clock.advance(9000);
-      assert.match(String(bench.told.at(-1)), /does not know the calls of the partner/);
+      assert.match(String(bench.told.at(-1)), /has not replicated the calls of the partner/);
     }
     late.hasCopies = true;
     for (const bench of [late, behind]) await bench.clock.advance(30_000);
@@ -85,8 +85,8 @@ spec('self-test', (it) => {
     assert.equal(bench.told, [STARTED, null]);
     bench.isHeard = false;
     await bench.clock.advance(10_000);
-    assert.match(String(bench.told.at(-1)), /silent/);
-    assert.match(bench.logged.join(), /silent/);
+    assert.match(String(bench.told.at(-1)), /has no audio/);
+    assert.match(bench.logged.join(), /has no audio/);
     bench.isHeard = true;
     await bench.clock.advance(10_000);
     assert.is(bench.told.at(-1), null);
@@ -108,9 +108,9 @@ spec('self-test', (it) => {
     await bench.clock.advance(6000);
     assert.equal(bench.told, [
       STARTED,
-      'call control has no SIP engine',
-      'its media relay takes no call: no relay',
-      'a call through its media relay is silent',
+      'call control is not connected to the SIP engine',
+      'the media relay cannot set up a call: no relay',
+      'a test call through the media relay has no audio',
       null,
     ]);
     assert.is(bench.open.size, 0);

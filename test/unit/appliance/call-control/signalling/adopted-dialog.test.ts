@@ -35,7 +35,7 @@ spec('adoptDialogs', (it) => {
         () => false,
         () => undefined,
       ),
-      /broke before it answered/,
+      /was lost before it replied/,
     );
     // drachtio-srf can only be disconnected while it is connected.
     await again;

@@ -41,7 +41,7 @@ spec('answering a digest challenge', (it) => {
 
   it('does not resend rejected credentials', () => {
     const request = message(0, { Authorization: SAID });
-    assert.match(answer(request, message(401, { 'WWW-Authenticate': ASKED })), /were refused/);
+    assert.match(answer(request, message(401, { 'WWW-Authenticate': ASKED })), /were rejected/);
     assert.is(
       answer(request, message(401, { 'WWW-Authenticate': `${ASKED}, stale=TRUE` })),
       'house secret',

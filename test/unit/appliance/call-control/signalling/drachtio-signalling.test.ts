@@ -241,7 +241,7 @@ spec('drachtio signalling', (it) => {
     await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
     engine.reply('UPDATE');
     await waitFor('the UPDATE is resent with credentials', () => events.length === 1);
-    const cause = 'the other side does not know the call';
+    const cause = 'the remote party no longer has the dialog';
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, isLost: true }]);
   });
 
