@@ -1,4 +1,5 @@
 /** Tests test/support/wait.ts, whose failure messages are what a developer debugs with. */
+import { scaledMs } from '../../support/slowness.js';
 import { assert, assertRejects, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
@@ -14,7 +15,11 @@ spec('waitFor', (it) => {
 
   it('reports the condition and the last value seen at the deadline', async () => {
     const work = waitFor('two nodes', () => notYet({ nodes: ['a'] }), QUICK);
-    await assertRejects(work, /waited for: two nodes; .* within 60 ms .*last seen: \{ nodes: \[ 'a' \] \}/);
+    const within = `within ${String(scaledMs(QUICK.deadlineMs))} ms`;
+    await assertRejects(
+      work,
+      new RegExp(`waited for: two nodes; .* ${within} .*last seen: \\{ nodes: \\[ 'a' \\] \\}`),
+    );
   });
 
   it('reports a falsy last value', async () => {

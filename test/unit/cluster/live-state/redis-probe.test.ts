@@ -9,8 +9,8 @@ import { assert, spec } from '../../../support/spec.js';
 /** Returns a stub Redis whose INFO reply has these lines. */
 function saying(...lines: readonly string[]): RedisConnection {
   const client = { info: () => Promise.resolve(lines.join('\r\n')) } as unknown as Client;
-  const ask: RedisConnection['request'] = (_what, command) => command(client);
-  return { ask } as unknown as RedisConnection;
+  const request: RedisConnection['request'] = (_what, command) => command(client);
+  return { request } as unknown as RedisConnection;
 }
 
 spec('Redis health probes', (it) => {

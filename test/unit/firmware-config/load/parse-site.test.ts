@@ -185,7 +185,7 @@ const REFUSALS: readonly Refusal[] = [
     sentence: 'something that is no document is refused',
     input: 'hello',
     path: '',
-    fix: /docs\/installation\.md/,
+    fix: /docs\/administrator\/installation\.md/,
   },
 ];
 

@@ -75,7 +75,7 @@ const FINDINGS: readonly Finding[] = [
   {
     sentence: 'a release that was not built is named with the page that says how',
     facts: without('/opt/wardline/artefacts/programs/calls.js', '/opt/wardline/artefacts/panel'),
-    said: /^node\.paths\.wardline: .*programs\/calls\.js is not there\. .*docs\/installation\.md/,
+    said: /^node\.paths\.wardline: .*programs\/calls\.js is not there\. .*docs\/administrator\/installation\.md/,
   },
   {
     sentence: 'a program in a folder that services do not see is named',
