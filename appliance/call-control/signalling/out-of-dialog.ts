@@ -13,7 +13,7 @@ import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-v
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
-/** The reason phrase with which our engine reports an untrusted certificate (docs/sip-engine.md). */
+/** The reason phrase with which our engine reports an untrusted certificate (docs/integrator/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
 /** Maximum number of contacts in one REGISTER, which the limit on bindings does not cover. */
 const CONTACTS_MAX = 10;

@@ -4,7 +4,7 @@
  */
 import type { RecordedStep, RecordedTrigger } from '../../../../cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '../api.js';
-import type { TextKey } from '../../../ui/texts-zh.js';
+import type { TextKey } from '../../../ui/messages.js';
 
 /** Translation functions for one language, with the display names of one site. */
 export interface Translator {

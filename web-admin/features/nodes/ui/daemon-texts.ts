@@ -1,6 +1,6 @@
 /** Translates the node service's daemon status details. Unknown details are shown unchanged. */
 import type { Texts } from '../../../ui/i18n.tsx';
-import type { TextKey } from '../../../ui/texts-zh.ts';
+import type { TextKey } from '../../../ui/messages.ts';
 
 const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
   [/^partner follows$/, 'daemonDetail.partnerFollows'],

@@ -1,5 +1,4 @@
-import { en } from '../../../../../../web-admin/ui/texts-en.js';
-import { zh, type TextKey } from '../../../../../../web-admin/ui/texts-zh.js';
+import { en, zh, type TextKey } from '../../../../../../web-admin/ui/messages.js';
 import { describeAudit } from '../../../../../../web-admin/features/accounts/model/describe-audit.js';
 import { createTranslator } from '../../../../../support/panel/create-translator.js';
 import { assert, spec } from '../../../../../support/spec.js';
@@ -9,9 +8,9 @@ const [ZH, EN] = [createTranslator(zh, { reception: '总机' }), createTranslato
 spec('audit entry description', (it) => {
   it('shows the new roles and departments with their previous values', () => {
     const detail = { roles: 'supervisor auditor', rolesBefore: 'agent', departments: 'reception' };
-    assert.equal(describeAudit(detail, ZH), ['角色：坐席人员 → 坐席主管, 审计员', '科室：总机']);
+    assert.equal(describeAudit(detail, ZH), ['角色：坐席 → 坐席主管, 审计员', '科室：总机']);
     const closed = { state: 'disabled', stateBefore: 'enabled', departments: '', departmentsBefore: 'x y' };
-    assert.equal(describeAudit(closed, EN), ['departments: x, y → none', 'Disabled']);
+    assert.equal(describeAudit(closed, EN), ['Departments: x, y → none', 'Disabled']);
   });
 
   it('shows the subject, reason and requester of an approval', () => {
@@ -23,17 +22,17 @@ spec('audit entry description', (it) => {
       requestedBy: 'Li Na',
     };
     const [sentence = '', ...others] = describeAudit(detail, EN);
-    assert.match(sentence, /^Node a may do everything/);
-    assert.equal(others, ['reason: a fire', 'asked for by Li Na']);
+    assert.match(sentence, /^Restore full operation on node a/);
+    assert.equal(others, ['Reason: a fire', 'Requested by Li Na']);
     assert.equal(describeAudit({ kind: 'ofLater', sentence: 'as it was written' }, EN), [
       'as it was written',
     ]);
   });
 
   it('shows the login factor and move results, and omits unknown details', () => {
-    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['authenticator']);
+    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['Authenticator app']);
     const texts: Readonly<Record<TextKey, string>> = en;
     const kept = { from: 'a', to: 'b', kept: '3', lost: '0', tookMs: '80' };
-    assert.equal(describeAudit(kept, createTranslator(texts, {})), ['a → b: 3 calls went on, 0 lost, 80 ms']);
+    assert.equal(describeAudit(kept, createTranslator(texts, {})), ['a → b: calls preserved 3, dropped 0, 80 ms']);
   });
 });
