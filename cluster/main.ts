@@ -10,10 +10,12 @@ import { access, readFile } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
 import { describeErrorChain, isOperatingError } from './base/errors.js';
 import { createIdSource } from './base/ids.js';
-import { callRpc, serveRpc, type RpcMethods, type RpcParams } from './base/local-rpc.js';
+import { serveRpc } from './base/local-rpc.js';
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
+import { implement, socketClient, type Handlers } from './contracts/contract.js';
+import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
 import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
@@ -308,14 +310,7 @@ const FAILURES = {
   lost: 'this node lost it meanwhile',
 } as const;
 
-async function move(ownership: Ownership | null, params: RpcParams, id: string): Promise<unknown> {
-  const { home } = params;
-  if (typeof home !== 'string') {
-    throw clusterErrors.NODE_BAD_ORDER({
-      field: 'home',
-      problem: 'give the node whose address shall be moved',
-    });
-  }
+async function move(ownership: Ownership | null, home: string, id: string): Promise<{ moved: string }> {
   if (ownership === null)
     throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none: it has no partner' });
   const how = await ownership.move(home, id);
@@ -323,7 +318,7 @@ async function move(ownership: Ownership | null, params: RpcParams, id: string):
   return { moved: home };
 }
 
-async function restart({ site, node, clock }: NodeContext, { service }: RpcParams): Promise<unknown> {
+async function restart({ site, node, clock }: NodeContext, service: string): Promise<{ restarted: string }> {
   const planned = planServices(site, node).map(({ name }) => name);
   const services = RESTARTABLE.filter((name) => planned.includes(name));
   await requestRestart(service, { folder: restartFolder(node), services, clock });
@@ -335,7 +330,7 @@ async function restartRelay(context: NodeContext): Promise<void> {
   log.error('the media relay has stood still, and its calls are silent: it is started anew');
   for (let triesLeft = RESTART_TRIES; triesLeft > 0; triesLeft -= 1) {
     try {
-      await restart(context, { service: 'rtpengine' });
+      await restart(context, 'rtpengine');
       return;
     } catch (error) {
       // A node that has just been stalled as a whole picks up restart requests late.
@@ -440,15 +435,18 @@ async function main(): Promise<void> {
   const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
   const monitors = { health, majority, voters: openVoterMonitor(context), ownership, standing, handOver };
-  const methods: RpcMethods = {
+  const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {
       standing?.confirm();
       return { confirmed: own.id };
     },
     status: () => ({ ...describe(context, monitors), ownership: ownership?.status() ?? [] }),
-    move: (params) => move(ownership, params, nextId()),
-    restart: (params) => restart(context, params),
+    move: ({ home }) => move(ownership, home, nextId()),
+    restart: ({ service }) => restart(context, service),
   };
+  const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>
+    clusterErrors.NODE_BAD_ORDER({ field, problem: `expected ${expected}` }),
+  );
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
@@ -459,8 +457,9 @@ async function main(): Promise<void> {
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready('node service decides');
+  const self = socketClient<NodeServiceContract>({ path: socket, deadlineMs: LIVENESS_TIMEOUT_MS, clock });
   notify.startWatchdog(async () => {
-    await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
+    await self('status');
     return (ownership?.sincePollMs ?? 0) < LIVENESS_TIMEOUT_MS;
   });
 

@@ -267,7 +267,7 @@ async function main(): Promise<void> {
   // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
   const isOurs = (): boolean => own.place === 'site' && findTaskRunner(live.picture().addresses) === own.id;
-  const ask: TestCallsTaskOptions['ask'] = (method, params) => orders.ask('calls', method, params);
+  const ask: TestCallsTaskOptions['ask'] = (method, ...args) => orders.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const tasks = startSchedule(
     [

@@ -12,10 +12,13 @@ import { RealClock, type Clock } from '../../cluster/base/clock.js';
 import { SteadyClock } from '../../cluster/base/steady-clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { createIdSource } from '../../cluster/base/ids.js';
-import { callRpc, serveRpc } from '../../cluster/base/local-rpc.js';
+import { serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng, type Rng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import { socketClient } from '../../cluster/contracts/contract.js';
+import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
 import { findSiteRole, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
@@ -204,8 +207,9 @@ function notifyReady(socket: string, clock: Clock, log: Log): ReturnType<typeof 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready('takes calls');
+  const self = socketClient<CallControlContract>({ path: socket, deadlineMs: LIVENESS_TIMEOUT_MS, clock });
   notify.startWatchdog(async () => {
-    await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
+    await self('status');
     return true;
   });
   return notify;
@@ -217,9 +221,8 @@ async function serveAdminSocket(
   { clock, log, ...parts }: Omit<AdminParts, 'engine'> & ProcessContext,
 ) {
   const path = sipEngineFiles(node).adminSocket;
-  const ask = (): Promise<unknown> =>
-    callRpc({ path, method: 'status', deadlineMs: ENGINE_STATUS_TIMEOUT_MS, clock });
-  const engine = new DialogSyncMonitor({ ask, clock });
+  const request = socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_STATUS_TIMEOUT_MS, clock });
+  const engine = new DialogSyncMonitor({ ask: () => request('status'), clock });
   engine.start();
   const socket = `${node.paths.run}/calls/admin.sock`;
   const admin = await serveRpc(socket, adminMethods({ ...parts, engine }), 0o660);

@@ -4,10 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { configErrors } from '../errors.js';
-import type { Telephony, TelephonyAgent, TelephonySeat } from '../schema/telephony.js';
-
-/** The fields of a seat that describe its work rather than its phone. */
-export type SeatDuties = Pick<TelephonySeat, 'id' | 'departments' | 'skills' | 'takesEmergencies'>;
+import type { SeatDuties, StaffChange, Telephony, TelephonyAgent } from '../schema/telephony.js';
 
 export interface People {
   readonly agents: readonly TelephonyAgent[];
@@ -22,18 +19,6 @@ export function revisionOf(one: TelephonyAgent | SeatDuties): string {
   const fields = Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1));
   return createHash('sha256').update(JSON.stringify(fields)).digest('hex').slice(0, 16);
 }
-
-/** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
-export type StaffChange = StaffChangeKind & { readonly seen?: string };
-
-type StaffChangeKind =
-  /** If `pinHash` is absent, the agent keeps the previous PIN. */
-  | {
-      readonly kind: 'putAgent';
-      readonly agent: Omit<TelephonyAgent, 'pinHash'> & { pinHash?: string };
-    }
-  | { readonly kind: 'removeAgent'; readonly id: string }
-  | { readonly kind: 'putSeat'; readonly seat: SeatDuties };
 
 export function peopleOf({ agents, seats }: Telephony): People {
   return {

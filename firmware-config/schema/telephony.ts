@@ -305,3 +305,18 @@ export type TelephonySeat = Telephony['seats'][number];
 export type TelephonyAgent = Telephony['agents'][number];
 export type TelephonyQueue = Telephony['queues'][number];
 export type TelephonyTrunk = Telephony['trunks'][number];
+
+/** The fields of a seat that describe its work rather than its phone. */
+export type SeatDuties = Pick<TelephonySeat, 'id' | 'departments' | 'skills' | 'takesEmergencies'>;
+
+/** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
+export type StaffChange = StaffChangeKind & { readonly seen?: string };
+
+type StaffChangeKind =
+  /** If `pinHash` is absent, the agent keeps the previous PIN. */
+  | {
+      readonly kind: 'putAgent';
+      readonly agent: Omit<TelephonyAgent, 'pinHash'> & { pinHash?: string };
+    }
+  | { readonly kind: 'removeAgent'; readonly id: string }
+  | { readonly kind: 'putSeat'; readonly seat: SeatDuties };

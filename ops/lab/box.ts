@@ -8,8 +8,6 @@ import { existsSync } from 'node:fs';
 import { cp, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../cluster/base/clock.js';
-import type { RpcParams } from '../../cluster/base/local-rpc.js';
-import type { NodeReport } from '../../cluster/health/node-report.js';
 import type { OwnershipStatus } from '../../cluster/ownership/ownership.js';
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
@@ -19,6 +17,10 @@ import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import { findPartner, type Site } from '../../firmware-config/derive/site-nodes.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import type { NodeServiceStatus } from '../../cluster/contracts/node-service.js';
+import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
 import { getSpace, planBox, type BoxPlan } from './box-plan.js';
@@ -256,21 +258,29 @@ export class Box {
    * Calls an RPC method of a node's call control, as its panel would.
    * @throws The method's operational error, or LAB_NODE_OFF.
    */
-  requestCallControl(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).requestCallControl(method, params);
+  requestCallControl<Name extends MethodName<CallControlContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<CallControlContract[Name]>
+  ): Promise<ResultOf<CallControlContract[Name]>> {
+    return this.#getOn(nodeId).requestCallControl(method, ...args);
   }
 
   /**
    * Calls an RPC method of a node's SIP engine.
    * @throws The method's operational error, or LAB_NODE_OFF.
    */
-  requestEngine(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).requestEngine(method, params);
+  requestEngine<Name extends MethodName<SipEngineContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<SipEngineContract[Name]>
+  ): Promise<ResultOf<SipEngineContract[Name]>> {
+    return this.#getOn(nodeId).requestEngine(method, ...args);
   }
 
   /** Returns the status that a node's node service reports. */
-  async nodeStatus(nodeId: string): Promise<NodeReport & { readonly ownership: readonly OwnershipStatus[] }> {
-    return (await this.#getOn(nodeId).requestNodeService('status')) as Awaited<ReturnType<Box['nodeStatus']>>;
+  async nodeStatus(nodeId: string): Promise<NodeServiceStatus> {
+    return this.#getOn(nodeId).requestNodeService('status');
   }
 
   /** Stalls the whole node for `forMs`, like a virtual machine during a snapshot. */

@@ -1,16 +1,11 @@
 /** Schedules test calls over the PSTN. Call control reports which are due and places them one at a time. */
 import type { Log } from '../../cluster/base/log.js';
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import type { Client } from '../../cluster/contracts/contract.js';
 import type { Task } from './schedule.js';
 
-/** A scheduled test call, as reported by call control (appliance/test-calls.ts). */
-export interface DueTest {
-  readonly number: string;
-  readonly trunkId: string;
-  readonly dueWallMs: number;
-}
-
 export interface TestCallsTaskOptions {
-  readonly ask: (method: string, params?: Readonly<Record<string, unknown>>) => Promise<unknown>;
+  readonly ask: Client<CallControlContract>;
   readonly isOurs: () => boolean;
   readonly wallMs: () => number;
   readonly log: Log;
@@ -25,10 +20,7 @@ export function testCallsTask({ ask, isOurs, wallMs, log }: TestCallsTaskOptions
     expression: '* * * * *',
     isOurs,
     run: async () => {
-      const { isOn, tests } = (await ask('testCalls')) as {
-        readonly isOn: boolean;
-        readonly tests: readonly DueTest[];
-      };
+      const { isOn, tests } = await ask('testCalls');
       if (!isOn) return;
       for (const { number, trunkId, dueWallMs } of tests) {
         if (dueWallMs > wallMs() + EARLY_MS || !isOurs()) continue;

@@ -74,7 +74,7 @@ async function whileHung(box: Box, nodes: readonly string[], act: () => Promise<
 
 async function isQuiet(box: Box): Promise<boolean> {
   const calls = await Promise.all(SITE_NODES.map((node) => box.requestCallControl(node, 'calls')));
-  return calls.every((list) => (list as readonly unknown[]).length === 0);
+  return calls.every((list) => list.length === 0);
 }
 
 async function areFrozen(box: Box, nodes: readonly string[]): Promise<boolean> {

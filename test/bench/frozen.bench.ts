@@ -52,9 +52,7 @@ const POLLS_MAX = 5;
  * b.
  */
 async function countHeld(box: Box): Promise<{ readonly ack: number; readonly alone: number }> {
-  const status = (await box.requestEngine('a', 'status')) as {
-    readonly held: { ack: number; alone: number };
-  };
+  const status = await box.requestEngine('a', 'status');
   return status.held;
 }
 

@@ -116,8 +116,7 @@ class LadderBench {
   }
 
   async #hasRecovered(node: string): Promise<boolean> {
-    const status = await this.#box.requestCallControl(node, 'status');
-    const { calls, isMediaReachable } = status as { calls: number; isMediaReachable: boolean };
+    const { calls, isMediaReachable } = await this.#box.requestCallControl(node, 'status');
     return calls === 0 && isMediaReachable && isEverythingInSync(this.#box);
   }
 }

@@ -108,7 +108,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
   /** Waits until node B, which the first user is not connected to, has this hospital name. */
   const isNamed = (name: string | undefined): Promise<unknown> =>
     waitFor('node B has the hospital name', async () => {
-      const { hospital } = (await box.requestCallControl('b', 'directory')) as { hospital?: { zh: string } };
+      const { hospital } = await box.requestCallControl('b', 'directory');
       return hospital?.zh === name || notYet(hospital);
     });
 

@@ -416,7 +416,7 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await order('8002', 'login', '1002', '4002'), { outcome: 'loginOk' });
     assert.equal(await order('8002', 'logout'), { outcome: 'loggedOut' });
     await assertRejects(order('8002', 'login', '1002'), /command/);
-    await assertRejects(order('9999', 'ready'), /there is no seat "seat-9999"/);
+    await assertRejects(order('9999', 'ready'), /unknown seat "seat-9999"/);
   });
 
   it('rings a phone with two flows once and falls back to the second flow when the first fails', async (t) => {

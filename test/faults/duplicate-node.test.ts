@@ -3,7 +3,6 @@
  * report why. In production the other nodes' packet filter keeps it away from the store and live state
  * (test/contract/packet-filter.test.ts); the lab site has no such filter.
  */
-import type { NodeReport } from '../../cluster/health/node-report.js';
 import type { Machine } from '../../ops/lab/machine/machine.js';
 import { CallLab } from '../support/box/call-lab.js';
 import { LastingCalls } from '../support/box/lasting-calls.js';
@@ -44,7 +43,7 @@ spec('a duplicate of node a', { deadlineMs: 90_000 }, (it, before) => {
     const { detail } = await waitFor(
       'its node service has the reason',
       async () => {
-        const { daemons } = (await duplicate.requestNodeService('status')) as NodeReport;
+        const { daemons } = await duplicate.requestNodeService('status');
         const keepalived = daemons.find(({ name }) => name === 'keepalived');
         return keepalived !== undefined && REASON.test(keepalived.detail) ? keepalived : notYet(daemons);
       },

@@ -43,9 +43,7 @@ async function countRecords(box: Box): Promise<{ readonly all: number; readonly 
 
 /** Counts what a node still holds for ended calls: dialogs, live-state records and rtpengine sessions. */
 async function leftAt(box: Box, node: SiteNodeId): Promise<Readonly<Record<string, number>>> {
-  const { dialogs } = (await box.requestEngine(node, 'status')) as {
-    readonly dialogs: Readonly<Record<string, number>>;
-  };
+  const { dialogs } = await box.requestEngine(node, 'status');
   const redis = (...words: readonly string[]): Promise<string> => runRedisCommand(box, node, 6379, ...words);
   const facts = await Promise.all(RECORD_KEYS.map(async (key) => Number(await redis('HLEN', key))));
   // rtpengine stores its sessions in separate Redis databases.

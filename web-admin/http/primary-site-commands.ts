@@ -2,10 +2,10 @@
  * Calls, seats and test calls belong to the primary site, but the panel's host name may resolve to the DR site. The DR
  * site therefore forwards these commands to call control at the primary site as long as a node there responds.
  */
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-state/site-snapshot.js';
 import type { RouteParts } from './route-registry.js';
-
-type CommandParams = Readonly<Record<string, unknown>>;
 
 /**
  * Chooses the node that executes a command. Pure.
@@ -25,25 +25,28 @@ export function decideExecutingNode(
  * Sends a command to call control at the primary site, or to the local one if none is reachable there.
  * @throws Call control's error, or PANEL_NODE_AWAY.
  */
-export function commandPrimarySite(
+export function commandPrimarySite<Name extends MethodName<CallControlContract>>(
   { live, orders, peers, settings }: RouteParts,
-  method: string,
-  params: CommandParams,
-): Promise<unknown> {
+  method: Name,
+  ...args: ArgsOf<CallControlContract[Name]>
+): Promise<ResultOf<CallControlContract[Name]>> {
   const other = decideExecutingNode(live.picture(), settings.node);
   return other === undefined
-    ? orders.ask('calls', method, params)
-    : peers.command(other.nodeId, 'calls', method, params);
+    ? orders.ask('calls', method, ...args)
+    : peers.command(other.nodeId, 'calls', method, ...args);
 }
 
 /** Queries call control on every reachable node. A remote node that fails yields undefined. */
-export async function queryAllNodes(
+export async function queryAllNodes<Name extends MethodName<CallControlContract>>(
   { live, orders, peers, settings }: RouteParts,
-  method: string,
-): Promise<readonly unknown[]> {
+  method: Name,
+  ...args: ArgsOf<CallControlContract[Name]>
+): Promise<readonly (ResultOf<CallControlContract[Name]> | undefined)[]> {
   const others = live
     .picture()
     .nodes.filter(({ nodeId, isControlReachable }) => nodeId !== settings.node && isControlReachable);
-  const asked = others.map(({ nodeId }) => peers.command(nodeId, 'calls', method, {}).catch(() => undefined));
-  return Promise.all([orders.ask('calls', method), ...asked]);
+  const asked = others.map(({ nodeId }) =>
+    peers.command(nodeId, 'calls', method, ...args).catch(() => undefined),
+  );
+  return Promise.all([orders.ask('calls', method, ...args), ...asked]);
 }

@@ -16,7 +16,8 @@ import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
 import type { SettingsView } from '../features/settings/api.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
-import type { LiveMonitor, CommandsPort, PeersPort } from '../site-state/live-monitor.js';
+import type { CommandsPort } from '../site-state/commands-port.js';
+import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 

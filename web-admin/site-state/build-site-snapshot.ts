@@ -1,4 +1,12 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
+import type {
+  ControlCall,
+  ControlEntry,
+  ControlParty,
+  ControlSeat,
+  ControlTakeover,
+  ControlTest,
+} from '../../cluster/contracts/call-control-status.js';
 import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.js';
@@ -8,15 +16,7 @@ import type { DaemonStatus } from './status-source.js';
 import type { Directory } from './directory.js';
 import { handlersOf, isAtSeat } from './model/own-seat.js';
 import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
-import type {
-  ControlCall,
-  ControlEntry,
-  ControlParty,
-  ControlSeat,
-  ControlTakeover,
-  ControlTest,
-  NodeSnapshot,
-} from './node-snapshot.js';
+import type { NodeSnapshot } from './node-snapshot.js';
 import type {
   SiteSnapshot,
   SnapshotAddress,

@@ -8,9 +8,12 @@ import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import { OperatingError } from '../../cluster/base/errors.js';
+import type { RpcParams } from '../../cluster/base/local-rpc.js';
+import { createClient } from '../../cluster/contracts/contract.js';
 import { panelErrors } from '../errors.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
+import type { Contracts, Service } from './commands-port.js';
 import type { PeersPort } from './live-monitor.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 
@@ -88,12 +91,14 @@ export class HttpsPeers implements PeersPort {
     })) as NodeSnapshot;
   }
 
-  async command(
-    nodeId: string,
-    service: 'calls' | 'node',
-    method: string,
-    params: Readonly<Record<string, unknown>>,
-  ): Promise<unknown> {
+  readonly command: PeersPort['command'] = (nodeId, service, method, ...args) => {
+    const request = createClient<Contracts[typeof service]>((name, params) =>
+      this.#send(nodeId, service, name, params),
+    );
+    return request(method, ...args);
+  };
+
+  async #send(nodeId: string, service: Service, method: string, params: RpcParams): Promise<unknown> {
     const body = { service, method, params };
     const answer = await this.#request({
       nodeId,

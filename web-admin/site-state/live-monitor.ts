@@ -4,6 +4,7 @@
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
+import type { ControlSnapshot } from '../../cluster/contracts/call-control-status.js';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
@@ -20,32 +21,14 @@ import {
   type SeenNode,
 } from './build-site-snapshot.js';
 import type { MachineMonitor } from './host-facts.js';
-import type { ControlSnapshot, NodeSnapshot } from './node-snapshot.js';
+import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
+import type { NodeSnapshot } from './node-snapshot.js';
 import type { SiteSnapshot } from './site-snapshot.js';
 
-/** Sends commands and queries to this node's processes. */
-export interface CommandsPort {
-  /**
-   * Calls an RPC method of a local process.
-   * @throws The process's OperatingError, RPC_UNREACHABLE or RPC_NO_ANSWER.
-   */
-  ask(
-    service: 'calls' | 'node',
-    method: string,
-    params?: Readonly<Record<string, unknown>>,
-  ): Promise<unknown>;
-}
-
 /** Client for the panels of the other nodes. */
-export interface PeersPort {
+export interface PeersPort extends PeerCommandsPort {
   /** Fetches a node's snapshot. Rejects if its panel does not respond or fails authentication. */
   snapshot(nodeId: string): Promise<NodeSnapshot>;
-  command(
-    nodeId: string,
-    service: 'calls' | 'node',
-    method: string,
-    params: Readonly<Record<string, unknown>>,
-  ): Promise<unknown>;
   /** Fetches a custom prompt recording. Rejects if the panel does not respond or does not have it. */
   recording(nodeId: string, sha256: string): Promise<Buffer>;
 }
@@ -185,7 +168,7 @@ export class LiveMonitor {
   async #findControl(): Promise<ControlSnapshot | null> {
     const { orders, clock } = this.#options;
     try {
-      const picture = (await orders.ask('calls', 'picture')) as ControlSnapshot;
+      const picture = await orders.ask('calls', 'picture');
       if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
       return picture;
     } catch {
@@ -213,7 +196,7 @@ export class LiveMonitor {
   async #readDirectory(): Promise<void> {
     const { orders, clock } = this.#options;
     // Call control of another release may omit some fields.
-    this.#directory = { ...NO_DIRECTORY, ...((await orders.ask('calls', 'directory')) as Directory) };
+    this.#directory = { ...NO_DIRECTORY, ...(await orders.ask('calls', 'directory')) };
     this.#directoryAtMs = clock.monotonicMs();
     this.#cached = undefined;
   }

@@ -1,10 +1,28 @@
 /** RPC methods of the local admin socket, used by the panel, drills, the lab, and speech or text recognisers. */
 import { randomBytes } from 'node:crypto';
-import type { RpcMethods, RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
+import {
+  CALL_CONTROL_CONTRACT,
+  type CallControlContract,
+  type StaffChangeRequest,
+} from '../../../cluster/contracts/call-control.js';
+import type { ControlDirectory } from '../../../cluster/contracts/call-control-config.js';
+import type {
+  ControlCall,
+  ControlStatus,
+  ControlTrunk,
+} from '../../../cluster/contracts/call-control-status.js';
+import {
+  implement,
+  type Handlers,
+  type ParamsOf,
+  type Unserialised,
+} from '../../../cluster/contracts/contract.js';
+import type { InvalidParam } from '../../../cluster/contracts/params.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import { findOneSided } from '../../../firmware-config/validate/find-one-sided.js';
-import { peopleOf, revisionOf, type StaffChange } from '../../../firmware-config/derive/staff.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import { revisionOf } from '../../../firmware-config/derive/staff.js';
+import type { StaffChange, Telephony } from '../../../firmware-config/schema/telephony.js';
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { CallControl } from '../call-control.js';
@@ -17,9 +35,7 @@ import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { RuntimeConfig } from '../config/open-config.js';
-import type { StaffConfig } from '../config/staff-config.js';
 import type { Reconciler } from '../failover/reconciler.js';
-import type { VersionedRouting } from '../config/routing-config.js';
 import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts {
@@ -35,56 +51,52 @@ export interface AdminParts {
 
 const SALT_BYTES = 16;
 
-function textOf(params: RpcParams, field: string): string {
-  const value = params[field];
-  if (typeof value !== 'string' || value === '' || value.length > 2000)
-    throw applianceErrors.CALLS_BAD_ORDER({
-      field,
-      problem: 'it is no text',
-      fix: 'Give a text of 1 to 2000 characters.',
-    });
-  return value;
+type Params<Name extends keyof CallControlContract> = ParamsOf<CallControlContract[Name]>;
+
+function invalidParamError({ field, expected }: InvalidParam): Error {
+  return applianceErrors.CALLS_BAD_ORDER({
+    field,
+    problem: `expected ${expected}`,
+    fix: `Set "${field}" to ${expected}.`,
+  });
 }
 
-function confidenceOf({ confidence = 1 }: RpcParams): number {
-  if (typeof confidence !== 'number' || !(confidence >= 0 && confidence <= 1))
-    throw applianceErrors.CALLS_BAD_ORDER({
-      field: 'confidence',
-      problem: 'it is no number from 0 to 1',
-      fix: 'Give 1 for a person.',
-    });
-  return confidence;
+function triggerOf(
+  { key, text, source, confidence = 1 }: Params<'trigger'>,
+  departmentId: string,
+): TriggerInput {
+  if (key !== undefined) return { kind: 'key', key, departmentId };
+  if (text !== undefined && source !== undefined) return { kind: 'text', text, source, confidence };
+  throw applianceErrors.CALLS_BAD_ORDER({
+    field: text === undefined ? 'text' : 'source',
+    problem: 'it is missing',
+    fix: 'Provide either "key", or both "text" and "source".',
+  });
 }
 
-/**
- * Parses a trigger: `{call, key}` for a DTMF digit, or `{call, text, source, confidence}` from a person or a
- * recogniser.
- */
-function triggerOf(params: RpcParams, departmentId: string): TriggerInput {
-  if (params['key'] !== undefined) return { kind: 'key', key: textOf(params, 'key'), departmentId };
-  const [text, source] = [textOf(params, 'text'), textOf(params, 'source')];
-  return { kind: 'text', text, source, confidence: confidenceOf(params) };
-}
-
-/** Parses a feature-code command as an agent would dial it, e.g. `{command: 'login', numbers: ['1001', '4001']}`. */
-function commandOf(params: RpcParams): FeatureCommand {
-  const { numbers = [] } = params;
-  const isList = Array.isArray(numbers) && numbers.every((one) => typeof one === 'string');
-  const command = isList ? makeCommand(textOf(params, 'command'), numbers) : undefined;
+function commandOf({ command: name, numbers = [] }: Params<'commandSeat'>): FeatureCommand {
+  const command = makeCommand(name, numbers);
   if (command !== undefined) return command;
   const fix =
-    'Use "login" with call-taker and PIN, "notReady" with or without a reason, "disposition" with its code, or "logout", "ready", "emergency" alone; numbers are texts of digits.';
-  throw applianceErrors.CALLS_BAD_ORDER({ field: 'command', problem: 'no phone could dial it', fix });
+    'Use "login" with the agent ID and PIN, "notReady" with an optional reason code, "disposition" with its code, or "logout", "ready" or "emergency" without numbers. Numbers are strings of digits.';
+  throw applianceErrors.CALLS_BAD_ORDER({
+    field: 'command',
+    problem: 'unknown command or wrong numbers',
+    fix,
+  });
 }
 
 /**
  * Builds the directory that maps the IDs in other responses to names. It contains no secrets such as password or PIN
  * hashes.
  */
-function directoryOf(telephony: Telephony, routing: RoutingConfig, nodes: readonly string[]): object {
+function directoryOf(
+  telephony: Telephony,
+  routing: RoutingConfig,
+  nodes: readonly string[],
+): ControlDirectory {
   const { seats, agents, trunks, notReadyReasons, dispositions, hospital } = telephony;
   const oneSided = findOneSided(nodes, { telephony, routing });
-  const revisions = new Map(peopleOf(telephony).seats.map((seat) => [seat.id, revisionOf(seat)]));
   return {
     departments: routing.departments.map(({ id, names }) => ({
       id,
@@ -97,7 +109,7 @@ function directoryOf(telephony: Telephony, routing: RoutingConfig, nodes: readon
       departments,
       skills,
       takesEmergencies,
-      revision: revisions.get(id),
+      revision: revisionOf({ id, departments, skills, takesEmergencies }),
     })),
     agents: agents.map((agent) => {
       const { id, name, departments, skills, language, account } = agent;
@@ -135,66 +147,13 @@ function directoryOf(telephony: Telephony, routing: RoutingConfig, nodes: readon
   };
 }
 
-function versionOf({ version }: RpcParams): number {
-  if (typeof version !== 'number' || !Number.isSafeInteger(version) || version < 1)
-    throw applianceErrors.CALLS_BAD_ORDER({
-      field: 'version',
-      problem: 'it is no number from 1',
-      fix: 'Give the number of a version.',
-    });
-  return version;
-}
-
-/** Parses the version that the client last saw as active; undefined if the client did not send one. */
-function parseExpectedVersion({ insteadOf }: RpcParams): number | undefined {
-  if (insteadOf === undefined || insteadOf === 0) return insteadOf;
-  return versionOf({ version: insteadOf });
-}
-
-function routingMethods(book: VersionedRouting): RpcMethods {
-  return {
-    routing: () => book.status(),
-    routingVersions: () => book.versions(),
-    proposeRouting: (params) => book.propose(params['document'], textOf(params, 'by')),
-    dryRunRouting: (params) => book.startDryRun(versionOf(params), textOf(params, 'by')),
-    routingDryRun: () => book.dryRun,
-    activateRouting: (params) =>
-      book.activate(versionOf(params), textOf(params, 'by'), parseExpectedVersion(params)),
-    rollBackRouting: (params) => book.rollBack(textOf(params, 'by'), parseExpectedVersion(params)),
-  };
-}
-
-function settingsMethods(book: RuntimeConfig['settings']): RpcMethods {
-  return {
-    settings: () => book.status(),
-    settingsVersions: () => book.versions(),
-    proposeSettings: (params) => book.propose(params['document'], textOf(params, 'by')),
-    activateSettings: (params) =>
-      book.activate(versionOf(params), textOf(params, 'by'), parseExpectedVersion(params)),
-    rollBackSettings: (params) => book.rollBack(textOf(params, 'by'), parseExpectedVersion(params)),
-  };
-}
-
-/**
- * Applies a staff change. The client has validated its shape; `StaffConfig` checks it against the rest of the
- * configuration.
- */
-async function changeStaff(people: StaffConfig, params: RpcParams): Promise<object> {
-  const change = params['change'] as StaffChangeRequest;
-  await people.change(await withPinHash(change), textOf(params, 'by'));
-  return { done: true };
-}
-
-/** A staff change as a user enters it, with the PIN instead of its hash. */
-type StaffChangeRequest = StaffChange & { readonly pin?: string };
-
 async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<StaffChange> {
   if (pin === undefined || change.kind !== 'putAgent') return change;
   const pinHash = await makePinHash(pin, randomBytes(SALT_BYTES));
   return { ...change, agent: { ...change.agent, pinHash } };
 }
 
-function statusOf(parts: AdminParts): object {
+function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
   const { control, media, store, facts, books, reconciler, engine, takeover } = parts;
   return {
     calls: control.calls.length,
@@ -220,22 +179,25 @@ function statusOf(parts: AdminParts): object {
   };
 }
 
-async function commandSeat(control: CallControl, params: RpcParams): Promise<object> {
-  const seatId = textOf(params, 'seat');
+async function commandSeat(
+  control: CallControl,
+  params: Params<'commandSeat'>,
+): Promise<{ outcome: string }> {
+  const seatId = params.seat;
   if (control.seats.findSeat(seatId) === undefined)
     throw applianceErrors.CALLS_BAD_ORDER({
       field: 'seat',
-      problem: `there is no seat "${seatId}"`,
-      fix: 'Give the id of a seat of the list.',
+      problem: `unknown seat "${seatId}"`,
+      fix: 'Use the ID of a configured seat.',
     });
   return { outcome: await control.command(seatId, commandOf(params)) };
 }
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
-function describeCall(call: CallState): object {
+function describeCall(call: CallState): Unserialised<ControlCall> {
   const { callId, home, name, direction, place, dialled, openedWallMs, departmentId } = call;
-  const shown = (party: Party | undefined): Party | undefined =>
-    party?.kind === 'trunk'
+  const shown = (party: Party): Party =>
+    party.kind === 'trunk'
       ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
       : party;
   return {
@@ -249,14 +211,14 @@ function describeCall(call: CallState): object {
     departmentId,
     isEmergency: isUrgent(call),
     caller: shown(call.caller.party),
-    other: shown(call.other?.party),
+    other: call.other === undefined ? undefined : shown(call.other.party),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],
     ),
   };
 }
 
-function trunksOf({ trunks, lines, registrar }: CallControl): object {
+function trunksOf({ trunks, lines, registrar }: CallControl): Unserialised<ControlTrunk[]> {
   const registrations = registrar.list();
   return trunks.list().map((trunk) => ({
     ...trunk,
@@ -265,11 +227,9 @@ function trunksOf({ trunks, lines, registrar }: CallControl): object {
   }));
 }
 
-/**
- * Status methods. `picture` returns the results of all the others in one response, because panels poll several times
- * per second.
- */
-function snapshotMethods(parts: AdminParts): RpcMethods {
+type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'picture';
+
+function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>, SnapshotMethod> {
   const { control } = parts;
   const methods = {
     status: () => statusOf(parts),
@@ -278,47 +238,60 @@ function snapshotMethods(parts: AdminParts): RpcMethods {
     trunks: () => trunksOf(control),
     queue: () => control.waiting,
   };
-  const picture = (): object =>
-    Object.fromEntries(Object.entries(methods).map(([name, describe]) => [name, describe()]));
+  const picture = () => ({
+    status: methods.status(),
+    calls: methods.calls(),
+    seats: methods.seats(),
+    trunks: methods.trunks(),
+    queue: methods.queue(),
+  });
   return { ...methods, picture };
 }
 
 export function adminMethods(parts: AdminParts): RpcMethods {
   const { control, books } = parts;
   const { routing, people, settings, telephony } = books;
-  const callOf = (params: RpcParams) => {
-    const callId = textOf(params, 'call');
+  const callOf = ({ call: callId }: { readonly call: string }) => {
     const call = control.calls.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
     return call;
   };
-  return {
+  const handlers: Handlers<CallControlContract> = {
     ...snapshotMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
     directory: () => directoryOf(telephony, control.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, place } = callOf(params);
       const result = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
+      if (result === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
       // This differs from the rule's department when that one is closed and another covers for it.
       const departmentId = control.calls.find((one) => one.callId === callId)?.departmentId;
       return { ...result, departmentId };
     },
-    ...routingMethods(routing),
-    ...settingsMethods(settings),
-    changeStaff: (params) => changeStaff(people, params),
+    routing: () => routing.status(),
+    routingVersions: () => routing.versions(),
+    proposeRouting: ({ document, by }) => routing.propose(document, by),
+    dryRunRouting: ({ version, by }) => routing.startDryRun(version, by),
+    routingDryRun: () => routing.dryRun,
+    activateRouting: ({ version, by, insteadOf }) => routing.activate(version, by, insteadOf),
+    rollBackRouting: ({ by, insteadOf }) => routing.rollBack(by, insteadOf),
+    settings: () => settings.status(),
+    settingsVersions: () => settings.versions(),
+    proposeSettings: ({ document, by }) => settings.propose(document, by),
+    activateSettings: ({ version, by, insteadOf }) => settings.activate(version, by, insteadOf),
+    rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
+    changeStaff: async ({ change, by }) => {
+      await people.change(await withPinHash(change), by);
+      return { done: true };
+    },
     drain: ({ isDraining }) => {
-      if (typeof isDraining !== 'boolean')
-        throw applianceErrors.CALLS_BAD_ORDER({
-          field: 'isDraining',
-          problem: 'it is neither true nor false',
-          fix: 'Give one of the two.',
-        });
       control.drain(isDraining);
       return { isDraining, calls: control.calls.length };
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
-    runTestCall: (params) => control.tests.run(textOf(params, 'number'), textOf(params, 'trunk')),
+    runTestCall: (params) => control.tests.run(params.number, params.trunk),
     undoEmergency: (params) => ({ isUndone: control.triggers.undo(callOf(params).callId) }),
-    endCallback: (params) => ({ isEnded: control.callbacks.giveUp(textOf(params, 'call')) }),
+    endCallback: (params) => ({ isEnded: control.callbacks.giveUp(params.call) }),
   };
+  return implement(CALL_CONTROL_CONTRACT, handlers, invalidParamError);
 }

@@ -9,11 +9,10 @@ import {
   checkNoConflict,
   withStaff,
   type People,
-  type StaffChange,
 } from '../../../firmware-config/derive/staff.js';
 import { deepFreeze } from '../../../firmware-config/validate/problems.js';
 import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import type { StaffChange, Telephony } from '../../../firmware-config/schema/telephony.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface StaffConfigOptions extends Pick<

@@ -7,10 +7,11 @@
  * ownership of the partner's media (which it is already relaying), and the partner's calls, queue entries and seats are
  * read from the local replica. Finally the calls resume and are written to this node's own live state.
  */
-import { callRpc } from '../../../cluster/base/local-rpc.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Log } from '../../../cluster/base/log.js';
+import { socketClient } from '../../../cluster/contracts/contract.js';
+import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { IdentityJournalPort } from '../../../cluster/store/identity/identity-port.js';
 import { adoptCalls, NO_PAST, readPastCalls, type PastCalls } from './adopt-calls.js';
@@ -115,8 +116,7 @@ function isLost({ caller, name }: CallState, alive: ReadonlySet<string>): boolea
 }
 
 export function openEnginePort(path: string, clock: Clock): EnginePort {
-  const ask = (method: string, params: Readonly<Record<string, unknown>>): Promise<unknown> =>
-    callRpc({ path, method, params, deadlineMs: ENGINE_TIMEOUT_MS, clock });
+  const ask = socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_TIMEOUT_MS, clock });
   return {
     takeOver: (addressId, generation, isUntaken) => ask('takeOver', { addressId, generation, isUntaken }),
     letGo: (addressId, generation) => ask('letGo', { addressId, generation }),

@@ -3,10 +3,11 @@
  * engine's own status to the panel, which cannot query the engine directly.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
+import type { EngineStatus } from '../../../cluster/contracts/sip-engine.js';
 
 export interface DialogSyncMonitorOptions {
   /** Queries the engine's status. Rejects if the engine does not respond. */
-  readonly ask: () => Promise<unknown>;
+  readonly ask: () => Promise<Pick<EngineStatus, 'continuity'>>;
   readonly clock: Clock;
 }
 
@@ -18,8 +19,7 @@ export interface DialogSyncStatus {
 const POLL_INTERVAL_MS = 1000;
 
 /** Returns whether the engine is paired; undefined if it does not replicate dialogs. */
-function readHeld(status: unknown): boolean | undefined {
-  const { continuity } = (status ?? {}) as { readonly continuity?: { readonly state?: string } | 'none' };
+function readHeld({ continuity }: Pick<EngineStatus, 'continuity'>): boolean | undefined {
   return typeof continuity === 'object' ? continuity.state === 'paired' : undefined;
 }
 

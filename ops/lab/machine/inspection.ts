@@ -4,7 +4,8 @@
  */
 import { readFile, statfs } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
-import { callRpc } from '../../../cluster/base/local-rpc.js';
+import { socketClient } from '../../../cluster/contracts/contract.js';
+import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
 import type { OwnershipStatus } from '../../../cluster/ownership/ownership.js';
 import { parseVrrpLine } from '../../../cluster/ownership/vrrp-notify.js';
 import type { RaftStatus } from '../../../cluster/store/rqlite-client.js';
@@ -65,12 +66,12 @@ async function readVrrpStates(file: string): Promise<ReadonlyMap<string, string>
 /** The node service records keepalived's last state, so the VRRP role is unknown unless the node service responds. */
 async function inspectServiceAddresses(options: InspectionOptions): Promise<InspectedAddress[]> {
   const { node } = options.documents;
-  const answer = (await callRpc({
+  const request = socketClient<NodeServiceContract>({
     path: `${node.paths.run}/node/admin.sock`,
-    method: 'status',
     deadlineMs: PART_DEADLINE_MS,
     clock: options.clock,
-  })) as { readonly ownership: readonly OwnershipStatus[] };
+  });
+  const answer = await request('status');
   const states = await readVrrpStates(vrrpFiles(node).lastStates);
   return answer.ownership.map((status) => {
     const vrrp = states.get(vrrpInstance(status.home));

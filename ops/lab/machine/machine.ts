@@ -8,6 +8,10 @@ import { mkdir, open, readdir, readFile, readlink, rm, writeFile } from 'node:fs
 import { createInterface } from 'node:readline';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { CallControlContract } from '../../../cluster/contracts/call-control.js';
+import { createClient } from '../../../cluster/contracts/contract.js';
+import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
+import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
 import { diesWithParent, inNamespace, run } from '../shell.js';
 import { BOOT_SCRIPT, machineLayout, type MachineConfigs, type MachineLayout } from './machine-layout.js';
 import { sendSignal } from './send-signal.js';
@@ -144,19 +148,19 @@ export class Machine {
    * Calls an RPC method of the machine's node service, as its CLI would.
    * @throws The method's operational error; RPC_UNREACHABLE or RPC_NO_ANSWER if the service is not running.
    */
-  requestNodeService(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.request('askNode', { method, params }, NODE_DEADLINE_MS);
-  }
+  readonly requestNodeService = createClient<NodeServiceContract>((method, params) =>
+    this.request('askNode', { method, params }, NODE_DEADLINE_MS),
+  );
 
   /** Calls an RPC method of the machine's call control. Throws like `requestNodeService`. */
-  requestCallControl(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.request('askCalls', { method, params }, NODE_DEADLINE_MS);
-  }
+  readonly requestCallControl = createClient<CallControlContract>((method, params) =>
+    this.request('askCalls', { method, params }, NODE_DEADLINE_MS),
+  );
 
   /** Calls an RPC method of the machine's SIP engine. Throws like `requestNodeService`. */
-  requestEngine(method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.request('askEngine', { method, params }, NODE_DEADLINE_MS);
-  }
+  readonly requestEngine = createClient<SipEngineContract>((method, params) =>
+    this.request('askEngine', { method, params }, NODE_DEADLINE_MS),
+  );
 
   /** Sends a signal to every process of the machine: SIGSTOP freezes, SIGCONT thaws. */
   async signalAll(signal: 'SIGSTOP' | 'SIGCONT'): Promise<number> {

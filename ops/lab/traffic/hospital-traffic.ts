@@ -4,6 +4,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
+import type { ControlSeat } from '../../../cluster/contracts/call-control-status.js';
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../box.js';
 import { getSpace } from '../box-plan.js';
@@ -11,13 +12,6 @@ import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../../softphone/ua-farm.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
-
-interface SeatStatus {
-  readonly extension: string;
-  readonly state: string;
-  readonly isReachable: boolean;
-  readonly dispatchNode: string;
-}
 
 interface Caller {
   readonly plan: PlannedCall;
@@ -127,7 +121,7 @@ export class HospitalTraffic {
     };
   }
 
-  async #startPhone({ extension, dispatchNode }: SeatStatus): Promise<void> {
+  async #startPhone({ extension, dispatchNode = '' }: ControlSeat): Promise<void> {
     const { addresses, rng } = this.#options;
     const phones = this.#phones;
     const server = addresses[dispatchNode];
@@ -245,7 +239,7 @@ export class HospitalTraffic {
   /** Enters a disposition for each agent in wrap-up, which makes the agent ready again. */
   async #completeWrapUps(): Promise<void> {
     const nowMs = this.#options.clock.monotonicMs();
-    this.#seats = (await this.#querySeats()).map(({ dispatchNode, ...seat }) => ({
+    this.#seats = (await this.#querySeats()).map(({ dispatchNode = '', ...seat }) => ({
       ...seat,
       node: dispatchNode,
     }));
@@ -261,12 +255,12 @@ export class HospitalTraffic {
   }
 
   /** Queries each node for the seats that it dispatches, for which it is authoritative. */
-  async #querySeats(): Promise<readonly SeatStatus[]> {
+  async #querySeats(): Promise<readonly ControlSeat[]> {
     const { box, addresses } = this.#options;
     const answers = await Promise.all(
       Object.keys(addresses).map(async (node) => {
         if (!box.isOn(node)) return [];
-        const seats = (await box.requestCallControl(node, 'seats')) as readonly SeatStatus[];
+        const seats = await box.requestCallControl(node, 'seats');
         return seats.filter(({ dispatchNode }) => dispatchNode === node);
       }),
     );

@@ -151,7 +151,8 @@ export class CallLab {
     method: string,
     params: Readonly<Record<string, unknown>> = {},
   ): Promise<T> {
-    return (await this.#box.requestCallControl(node, method, params)) as T;
+    // Bypasses the contract, so that tests can send invalid requests and read diagnostic fields.
+    return (await this.#box.requestCallControl(node, method as never, params as never)) as T;
   }
 
   /** Resets the lab for the next test: hangs up all calls, sets the phones to ring and makes logged-in agents ready. */

@@ -31,7 +31,7 @@ export interface ProbeResult {
 export interface Waiting {
   readonly callId: string;
   readonly arrivedWallMs: number;
-  readonly mediaNode: string;
+  readonly mediaNode?: string;
 }
 
 /** The patient numbers of one trial, by call state. */
@@ -226,7 +226,7 @@ export class Ward {
       await waitFor(
         `${node} has no call left`,
         async () => {
-          const calls = (await this.#box.requestCallControl(node, 'calls', {})) as readonly unknown[];
+          const calls = await this.#box.requestCallControl(node, 'calls');
           return calls.length === 0 || notYet(calls);
         },
         { deadlineMs: 20_000 },
@@ -267,11 +267,11 @@ export class Ward {
   }
 
   queue(node: SiteNodeId): Promise<readonly Waiting[]> {
-    return this.#box.requestCallControl(node, 'queue', {}) as Promise<readonly Waiting[]>;
+    return this.#box.requestCallControl(node, 'queue');
   }
 
   async callCount(node: SiteNodeId): Promise<number> {
-    return ((await this.#box.requestCallControl(node, 'status', {})) as { readonly calls: number }).calls;
+    return (await this.#box.requestCallControl(node, 'status')).calls;
   }
 
   /** Returns true if the seat's phone uses SRTP. The carrier always uses plain RTP. */
@@ -303,9 +303,7 @@ export class Ward {
    * partner.
    */
   async unprotectedAt(node: SiteNodeId): Promise<number> {
-    const { held } = (await this.#box.requestEngine(node, 'status')) as {
-      readonly held: { readonly alone: number };
-    };
+    const { held } = await this.#box.requestEngine(node, 'status');
     return held.alone;
   }
 

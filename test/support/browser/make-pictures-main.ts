@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { systemRng } from '../../../cluster/base/rng.js';
-import type { TelephonyAgent } from '../../../firmware-config/schema/telephony.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../box/test-box.js';
@@ -53,10 +52,8 @@ const EMERGENCY_TIMEOUT_MS = 90_000;
 
 /** Links the screenshot account to an agent so that the seat page has content. */
 async function seatAtPhone(box: Box): Promise<void> {
-  const directory = (await box.requestCallControl('a', 'directory')) as {
-    readonly agents: readonly TelephonyAgent[];
-  };
-  const { id, name, departments, skills, language } = directory.agents[1] ?? {};
+  const { agents } = await box.requestCallControl('a', 'directory');
+  const { id, name, departments, skills, language } = agents[1]!;
   const agent = { id, name, departments, skills, language, account: 'li.na' };
   await box.requestCallControl('a', 'changeStaff', { change: { kind: 'putAgent', agent }, by: 'pictures' });
 }

@@ -4,6 +4,8 @@ import { FakeClock } from '../../../cluster/base/clock.js';
 import { createIdSource } from '../../../cluster/base/ids.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { seededRng } from '../../../cluster/base/rng.js';
+import { commandsOver } from '../../../web-admin/site-state/local-commands.js';
+import type { CommandsPort } from '../../../web-admin/site-state/commands-port.js';
 import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
@@ -14,11 +16,7 @@ import { Identity, type IdentityProviders } from '../../../web-admin/auth/identi
 import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
 import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
 import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
-import {
-  LiveMonitor,
-  type CommandsPort,
-  type PeersPort,
-} from '../../../web-admin/site-state/live-monitor.js';
+import { LiveMonitor, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
 import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
 import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
@@ -165,14 +163,12 @@ function makeIdentity(
 }
 
 function makeCommands(asked: RecordedCommand[], answers: ReadonlyMap<string, unknown>): CommandsPort {
-  return {
-    ask: async (service, method, params = {}) => {
-      asked.push({ service, method, params });
-      if (method === 'picture') return Object.fromEntries(answers);
-      const answer = answers.get(method);
-      return typeof answer === 'function' ? (answer as () => unknown)() : answer;
-    },
-  };
+  return commandsOver(async (service, method, params) => {
+    asked.push({ service, method, params });
+    if (method === 'picture') return Object.fromEntries(answers);
+    const answer = answers.get(method);
+    return typeof answer === 'function' ? (answer as () => unknown)() : answer;
+  });
 }
 
 function makePeers(
@@ -182,10 +178,11 @@ function makePeers(
 ): PeersPort {
   return {
     snapshot: setup.peer ?? (() => Promise.reject(new Error('no peer here'))),
-    command: async (node, service, method, params) => {
-      asked.push({ service: `${node} ${service}`, method, params });
-      return answers.get(`${node} ${method}`) ?? { ok: true };
-    },
+    command: (node, ...request) =>
+      commandsOver(async (service, method, params) => {
+        asked.push({ service: `${node} ${service}`, method, params });
+        return answers.get(`${node} ${method}`) ?? { ok: true };
+      }).ask(...request),
     recording: () => Promise.reject(new Error('no peer here')),
   };
 }

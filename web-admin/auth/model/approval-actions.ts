@@ -9,7 +9,7 @@ import { OPERATOR_ROLES } from './roles.js';
 export interface ApprovalContext {
   readonly isNode: (nodeId: string) => boolean;
   /** Sends a command to a node's node service. Rejects if the command fails. */
-  readonly commandNode: (nodeId: string, method: string) => Promise<unknown>;
+  readonly commandNode: (nodeId: string, method: 'confirm') => Promise<unknown>;
 }
 
 export interface ApprovalAction {

@@ -1,4 +1,5 @@
 /** Routes for agents, seats and the logged-in user's own seat. */
+import type { StaffChangeRequest } from '../../../cluster/contracts/call-control.js';
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
 import { findAgent, findOwnSeat, isOccupiedByOther } from '../../site-state/model/own-seat.js';
@@ -6,14 +7,14 @@ import type { Body } from '../../http/contract.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
-function seenOf(revision: string | undefined): object {
+function seenOf(revision: string | undefined): { readonly seen?: string } {
   return revision === undefined ? {} : { seen: revision };
 }
 
 function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts): void {
   const change = async (
     { account }: Session,
-    order: Readonly<Record<string, unknown>>,
+    order: StaffChangeRequest,
     [action, subject]: readonly [string, string],
   ): Promise<{ done: boolean }> => {
     try {
@@ -30,7 +31,7 @@ function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts)
     const known = live.directory.agents.find(({ id }) => id === params.agentId);
     if (isNew && known !== undefined)
       throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
-    const order = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
+    const order: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
     const withPin = pin === undefined ? order : { ...order, pin };
     return change(session, { ...withPin, ...seenOf(revision) }, ['agentChanged', params.agentId]);
   });
@@ -39,7 +40,7 @@ function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts)
   );
   routes.add('POST /api/people/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
     const { revision, ...duties } = body;
-    const order = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
+    const order: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
     return change(session, order, ['seatChanged', id]);
   });
 }
@@ -83,8 +84,7 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
     if (command.kind === 'login' && isOccupiedByOther(live.picture(), seat, own.id))
       return { outcome: 'seatTaken' };
     const numbers = numbersOf(command, own.id);
-    const answer = await commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers });
-    return answer as { outcome: string };
+    return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers });
   };
   routes.add('POST /api/seat', async ({ body, session: { account } }) => {
     const answer = await order(account.name, body);

@@ -1,13 +1,13 @@
 /** Routes for CDRs and for commands on active calls. */
 import { commonDigits } from '../../../cluster/base/telephone-number.js';
+import type { CallControlContract } from '../../../cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '../../../cluster/contracts/contract.js';
 import {
   QUEUEING_STEPS,
   type CallFilter,
   type CallHistory,
   type Cdr,
 } from '../../../cluster/store/cdr/cdr-read-port.js';
-import type { ComplaintAnswer } from './api.js';
-import type { ApiResponse } from '../../http/contract.js';
 import { panelErrors } from '../../errors.js';
 import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import type { Session } from '../../auth/identity.js';
@@ -112,14 +112,14 @@ function getLiveCall({ live }: RouteParts, session: Session, callId: string): { 
   return call;
 }
 
-function sendCallCommand(
+function sendCallCommand<Name extends MethodName<CallControlContract>>(
   { orders, peers, identity }: RouteParts,
   node: string,
-  method: string,
-  params: Readonly<Record<string, unknown>>,
-): Promise<unknown> {
+  method: Name,
+  ...args: ArgsOf<CallControlContract[Name]>
+): Promise<ResultOf<CallControlContract[Name]>> {
   const isHere = node === identity.options.node;
-  return isHere ? orders.ask('calls', method, params) : peers.command(node, 'calls', method, params);
+  return isHere ? orders.ask('calls', method, ...args) : peers.command(node, 'calls', method, ...args);
 }
 
 function addCommands(routes: RouteRegistry, parts: RouteParts): void {
@@ -133,7 +133,7 @@ function addCommands(routes: RouteRegistry, parts: RouteParts): void {
       source: accountId,
       confidence: body.confidence ?? 1,
     };
-    const answer = (await sendCallCommand(parts, node, 'trigger', command)) as ComplaintAnswer;
+    const answer = await sendCallCommand(parts, node, 'trigger', command);
     // The patient's words are never audited. The matched keyword is in the CDR.
     identity.audit(accountId, 'complaintTyped', params.callId, 'done', {});
     return answer;
@@ -142,12 +142,12 @@ function addCommands(routes: RouteRegistry, parts: RouteParts): void {
     const { node } = getLiveCall(parts, session, params.callId);
     const outcome = await sendCallCommand(parts, node, 'undoEmergency', { call: params.callId });
     identity.audit(session.account.accountId, 'emergencyUndone', params.callId, 'done', {});
-    return outcome as { isUndone: boolean };
+    return outcome;
   });
   routes.add('POST /api/calls/:callId/callback/end', async ({ params, session }) => {
     const { node } = getLiveCall(parts, session, params.callId);
     const command = { call: params.callId };
-    const outcome = (await sendCallCommand(parts, node, 'endCallback', command)) as { isEnded: boolean };
+    const outcome = await sendCallCommand(parts, node, 'endCallback', command);
     if (outcome.isEnded)
       identity.audit(session.account.accountId, 'callbackEnded', params.callId, 'done', {});
     return outcome;
@@ -158,7 +158,7 @@ function addTestCalls(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/test-calls', async ({ body: { number, trunk }, session }) => {
     const result = await commandPrimarySite(parts, 'runTestCall', { number, trunk });
     parts.identity.audit(session.account.accountId, 'testCallMade', `${number} ${trunk}`, 'done', {});
-    return result as ApiResponse<'POST /api/test-calls'>;
+    return result;
   });
 }
 

@@ -1,31 +1,29 @@
 /** Routes for the versioned routing and settings, which call control validates and applies. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { ControlDryRun } from '../../../cluster/contracts/call-control-config.js';
 import type { ConfigVersion } from '../../../cluster/store/config/config-versions-port.js';
-import type { ApiResponse } from '../../http/contract.js';
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
 import { queryAllNodes } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
-type Params = Readonly<Record<string, unknown>>;
-type Command = (context: { readonly session: Session }, params?: Params) => Promise<ConfigVersion>;
-
 /**
- * Returns a function that sends a command to call control and audits it.
+ * Waits for a command to call control and audits it.
  * @param action The audit action; its subject is the version number.
+ * @throws PANEL_CHANGED_MEANWHILE if another user has activated a version, or call control's error.
  */
-function orderOf({ orders, identity }: RouteParts, method: string, action: string): Command {
-  return async ({ session: { account } }, params = {}) => {
-    const outcome = await orders
-      .ask('calls', method, { ...params, by: account.name })
-      .catch((error: unknown) => {
-        const isConflict = isOperatingError(error, 'CONFIG_CHANGED_MEANWHILE');
-        throw isConflict ? panelErrors.PANEL_CHANGED_MEANWHILE({ what: 'what is active' }) : error;
-      });
-    const { version } = outcome as ConfigVersion;
-    identity.audit(account.accountId, action, String(version), 'done', {});
-    return outcome as ConfigVersion;
-  };
+async function audited<Result extends { readonly version: number }>(
+  { identity }: RouteParts,
+  { account }: Session,
+  action: string,
+  command: Promise<Result>,
+): Promise<Result> {
+  const result = await command.catch((error: unknown) => {
+    const isConflict = isOperatingError(error, 'CONFIG_CHANGED_MEANWHILE');
+    throw isConflict ? panelErrors.PANEL_CHANGED_MEANWHILE({ what: 'what is active' }) : error;
+  });
+  identity.audit(account.accountId, action, String(result.version), 'done', {});
+  return result;
 }
 
 async function readConfig<T>(read: () => Promise<T>): Promise<T | { readonly isEditable: false }> {
@@ -38,53 +36,54 @@ async function readConfig<T>(read: () => Promise<T>): Promise<T | { readonly isE
   }
 }
 
-type DryRun = ApiResponse<'POST /api/routing/versions/:version/dry-run'>;
-
 /**
  * Returns the latest of the nodes' dry runs, or null if there is none. The user who started one may now be served by
  * another node. Pure.
  */
-function latestOf(runs: readonly unknown[]): DryRun | null {
-  return (runs as readonly (DryRun | null | undefined)[]).reduce<DryRun | null>(
+function latestOf(runs: readonly (ControlDryRun | null | undefined)[]): ControlDryRun | null {
+  return runs.reduce<ControlDryRun | null>(
     (latest, one) => ((one?.startedWallMs ?? 0) > (latest?.startedWallMs ?? 0) ? (one ?? null) : latest),
     null,
   );
 }
 
 function addRouting(routes: RouteRegistry, parts: RouteParts): void {
-  const ask = (method: string): Promise<unknown> => parts.orders.ask('calls', method);
-  const propose = orderOf(parts, 'proposeRouting', 'routingProposed');
-  const tryOut = orderOf(parts, 'dryRunRouting', 'routingDryRun');
-  const activate = orderOf(parts, 'activateRouting', 'routingActivated');
-  const rollBack = orderOf(parts, 'rollBackRouting', 'routingRolledBack');
+  const { orders } = parts;
   routes.add('GET /api/routing', () =>
     readConfig(async () => {
-      const [status, versions] = await Promise.all([ask('routing'), ask('routingVersions')]);
-      return { isEditable: true, status, versions } as ApiResponse<'GET /api/routing'>;
+      const [status, versions] = await Promise.all([
+        orders.ask('calls', 'routing'),
+        orders.ask('calls', 'routingVersions'),
+      ]);
+      return { isEditable: true, status, versions };
     }),
   );
-  routes.add('POST /api/routing/versions', (context) =>
-    propose(context, { document: context.body.document }),
-  );
+  routes.add('POST /api/routing/versions', ({ body, session }) => {
+    const command = orders.ask('calls', 'proposeRouting', {
+      document: body.document,
+      by: session.account.name,
+    });
+    return audited(parts, session, 'routingProposed', command);
+  });
   routes.add('GET /api/routing/dry-run', async () => ({
     dryRun: latestOf(await queryAllNodes(parts, 'routingDryRun')),
   }));
-  routes.add(
-    'POST /api/routing/versions/:version/dry-run',
-    (context) => tryOut(context, context.params) as Promise<unknown> as Promise<DryRun>,
-  );
-  routes.add('POST /api/routing/versions/:version/activate', (context) =>
-    activate(context, { ...context.params, ...context.query }),
-  );
-  routes.add('POST /api/routing/roll-back', (context) => rollBack(context, context.query));
+  routes.add('POST /api/routing/versions/:version/dry-run', ({ params, session }) => {
+    const command = orders.ask('calls', 'dryRunRouting', { ...params, by: session.account.name });
+    return audited(parts, session, 'routingDryRun', command);
+  });
+  routes.add('POST /api/routing/versions/:version/activate', ({ params, query, session }) => {
+    const command = orders.ask('calls', 'activateRouting', { ...params, ...query, by: session.account.name });
+    return audited(parts, session, 'routingActivated', command);
+  });
+  routes.add('POST /api/routing/roll-back', ({ query, session }) => {
+    const command = orders.ask('calls', 'rollBackRouting', { ...query, by: session.account.name });
+    return audited(parts, session, 'routingRolledBack', command);
+  });
 }
 
 function addSettings(routes: RouteRegistry, parts: RouteParts): void {
   const { orders, live } = parts;
-  const ask = (method: string): Promise<unknown> => orders.ask('calls', method);
-  const propose = orderOf(parts, 'proposeSettings', 'settingsProposed');
-  const activate = orderOf(parts, 'activateSettings', 'settingsActivated');
-  const rollBack = orderOf(parts, 'rollBackSettings', 'settingsRolledBack');
   /** Reloads the directory after an activation, because the settings contain names that every page shows. */
   const withDirectoryRefresh = async (version: Promise<ConfigVersion>): Promise<ConfigVersion> => {
     const activated = await version;
@@ -94,19 +93,32 @@ function addSettings(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/settings', () => parts.settings);
   routes.add('GET /api/settings/versions', () =>
     readConfig(async () => {
-      const [status, versions] = await Promise.all([ask('settings'), ask('settingsVersions')]);
-      return { isEditable: true, status, versions } as ApiResponse<'GET /api/settings/versions'>;
+      const [status, versions] = await Promise.all([
+        orders.ask('calls', 'settings'),
+        orders.ask('calls', 'settingsVersions'),
+      ]);
+      return { isEditable: true, status, versions };
     }),
   );
-  routes.add('POST /api/settings/versions', (context) =>
-    propose(context, { document: context.body.document }),
-  );
-  routes.add('POST /api/settings/versions/:version/activate', (context) =>
-    withDirectoryRefresh(activate(context, { ...context.params, ...context.query })),
-  );
-  routes.add('POST /api/settings/roll-back', (context) =>
-    withDirectoryRefresh(rollBack(context, context.query)),
-  );
+  routes.add('POST /api/settings/versions', ({ body, session }) => {
+    const command = orders.ask('calls', 'proposeSettings', {
+      document: body.document,
+      by: session.account.name,
+    });
+    return audited(parts, session, 'settingsProposed', command);
+  });
+  routes.add('POST /api/settings/versions/:version/activate', ({ params, query, session }) => {
+    const command = orders.ask('calls', 'activateSettings', {
+      ...params,
+      ...query,
+      by: session.account.name,
+    });
+    return withDirectoryRefresh(audited(parts, session, 'settingsActivated', command));
+  });
+  routes.add('POST /api/settings/roll-back', ({ query, session }) => {
+    const command = orders.ask('calls', 'rollBackSettings', { ...query, by: session.account.name });
+    return withDirectoryRefresh(audited(parts, session, 'settingsRolledBack', command));
+  });
 }
 
 export function addConfigRoutes(routes: RouteRegistry, parts: RouteParts): void {

@@ -1,8 +1,10 @@
 /** Routes for the live site state and for node and address commands. */
 import type { FastifyReply } from 'fastify';
+import type { MethodName } from '../../../cluster/contracts/contract.js';
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
 import { isWallBoard } from '../../auth/model/roles.js';
+import type { Contracts, Service } from '../../site-state/commands-port.js';
 import type { Directory } from '../../site-state/directory.js';
 import { EventStream, streamsMaxOf } from '../../http/event-stream.js';
 import { jsonTextOf } from '../../http/json-text.js';
@@ -17,8 +19,8 @@ const HEARTBEAT_INTERVAL_MS = 1000;
  */
 const MISSED_HEARTBEATS_MAX = 15;
 /** The commands that another node's panel may send to this node. */
-const PEER_COMMANDS: Readonly<Record<'calls' | 'node', ReadonlySet<string>>> = {
-  calls: new Set([
+const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
+  calls: new Set<MethodName<Contracts['calls']>>([
     'trigger',
     'undoEmergency',
     'endCallback',
@@ -27,7 +29,7 @@ const PEER_COMMANDS: Readonly<Record<'calls' | 'node', ReadonlySet<string>>> = {
     'runTestCall',
     'routingDryRun',
   ]),
-  node: new Set(['move', 'restart', 'confirm']),
+  node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm']),
 };
 
 const HEAD = {
@@ -124,7 +126,7 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
     const service = body.service;
     if (!PEER_COMMANDS[service].has(body.method))
       throw panelErrors.PANEL_BAD_REQUEST({ problem: `no node orders "${body.method}" of another` });
-    return { result: await orders.ask(service, body.method, body.params) };
+    return { result: await orders.forward(service, body.method, body.params) };
   });
 }
 

@@ -1,8 +1,10 @@
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
+import type { CallControlContract, ScheduledTest } from '../../../../cluster/contracts/call-control.js';
+import { createClient } from '../../../../cluster/contracts/contract.js';
 import { callRecordsTask } from '../../../../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../../../../ops/schedule/schedule.js';
-import { testCallsTask, type DueTest } from '../../../../ops/schedule/test-calls-task.js';
+import { testCallsTask } from '../../../../ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '../../../../ops/schedule/choose-runner.js';
 import { assert, spec } from '../../../support/spec.js';
 import { waitFor } from '../../../support/wait.js';
@@ -136,20 +138,25 @@ spec('CDR maintenance task', (it) => {
 
 spec('test call task', (it) => {
   const asked: string[] = [];
-  const task = (tests: readonly DueTest[], isOn = true, isOurs = true): Task => {
+  const task = (tests: readonly ScheduledTest[], isOn = true, isOurs = true): Task => {
     asked.length = 0;
     return testCallsTask({
       isOurs: () => isOurs,
       wallMs: () => 1_000_000,
       log,
-      ask: (method, params) => {
+      ask: createClient<CallControlContract>((method, params) => {
         if (method === 'testCalls') return Promise.resolve({ isOn, tests });
-        asked.push(`${String(params?.['number'])} ${String(params?.['trunk'])}`);
-        return params?.['trunk'] === 'ill' ? Promise.reject(new Error('ill')) : Promise.resolve({});
-      },
+        asked.push(`${String(params['number'])} ${String(params['trunk'])}`);
+        return params['trunk'] === 'ill' ? Promise.reject(new Error('ill')) : Promise.resolve({});
+      }),
     });
   };
-  const due = (trunkId: string, dueWallMs: number): DueTest => ({ number: '+1', trunkId, dueWallMs });
+  const due = (trunkId: string, dueWallMs: number): ScheduledTest => ({
+    number: '+1',
+    trunkId,
+    dueWallMs,
+    failuresInARow: 0,
+  });
 
   it('places the due calls and continues when one fails', async () => {
     await task([due('ill', 0), due('main', 1_029_000), due('later', 1_031_000)]).run();

@@ -1,3 +1,8 @@
+import type {
+  ControlEntry,
+  ControlSnapshot,
+  ControlTrunk,
+} from '../../../../cluster/contracts/call-control-status.js';
 import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { callerScopeOf } from '../../../../web-admin/auth/model/roles.js';
@@ -8,12 +13,7 @@ import {
   snapshotFor,
   type SeenNode,
 } from '../../../../web-admin/site-state/build-site-snapshot.js';
-import type {
-  ControlEntry,
-  ControlSnapshot,
-  ControlTrunk,
-  NodeSnapshot,
-} from '../../../../web-admin/site-state/node-snapshot.js';
+import type { NodeSnapshot } from '../../../../web-admin/site-state/node-snapshot.js';
 import type { SiteSnapshot, SnapshotSeat } from '../../../../web-admin/site-state/site-snapshot.js';
 import { decideLight } from '../../../../web-admin/site-state/model/decide-light.js';
 import { decideFailureImpact } from '../../../../web-admin/site-state/model/decide-failure-impact.js';

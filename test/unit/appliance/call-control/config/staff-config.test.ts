@@ -5,7 +5,8 @@ import { checkStaffChange } from '../../../../../firmware-config/validate/check-
 import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { peopleOf, revisionOf, type StaffChange } from '../../../../../firmware-config/derive/staff.js';
+import { peopleOf, revisionOf } from '../../../../../firmware-config/derive/staff.js';
+import type { StaffChange } from '../../../../../firmware-config/schema/telephony.js';
 import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
 import { sealConfig } from '../../../../../firmware-config/load/sealed-config.js';
 import type { Telephony } from '../../../../../firmware-config/schema/telephony.js';

@@ -1,0 +1,171 @@
+/**
+ * Results of call control's status methods. A panel also receives them from the other nodes, which may run another
+ * release: it ignores unknown fields, and fields that older releases lack are optional.
+ */
+import type { LiveRecordsStatus } from '../live-state/live-records-port.js';
+
+export interface ControlParty {
+  readonly kind: 'trunk' | 'seat';
+  readonly trunkId?: string;
+  readonly number?: string;
+  readonly seatId?: string;
+}
+
+export interface ControlCall {
+  readonly callId: string;
+  readonly name: string;
+  readonly direction: string;
+  readonly dialled: string;
+  readonly place?: {
+    readonly departmentId: string;
+    readonly priority: number;
+    readonly arrivedWallMs: number;
+    readonly trigger?: string;
+    /** The queue entry before a DTMF digit or keyword moved the call. */
+    readonly movedFrom?: object;
+  };
+  readonly openedWallMs: number;
+  /** The department whose queue the call came through; still set after it is answered. */
+  readonly departmentId?: string;
+  /** Still set after the call is answered, and during a callback to the patient. */
+  readonly isEmergency?: boolean;
+  readonly ringingSeatIds?: readonly string[];
+  /** The home node of the service address that received the call. Absent in older releases. */
+  readonly home?: string;
+  readonly caller: ControlParty;
+  readonly other?: ControlParty;
+}
+
+export interface ControlSeat {
+  readonly seatId: string;
+  readonly extension: string;
+  readonly agentId?: string;
+  readonly state: string;
+  readonly reason?: string;
+  readonly departmentIds: readonly string[];
+  readonly takesEmergencies: boolean;
+  readonly isReachable: boolean;
+  /** The agent is logged out when the current call ends. Absent in older releases. */
+  readonly isLeaving?: boolean;
+  /** The last queue call has no disposition yet. Absent in older releases. */
+  readonly hasCallToNote?: boolean;
+  /** The node whose state of this seat is authoritative. */
+  readonly dispatchNode?: string;
+}
+
+export interface ControlEntry {
+  readonly callId: string;
+  readonly departmentId: string;
+  readonly priority: number;
+  readonly arrivedWallMs: number;
+  readonly emergency?: {
+    readonly sinceWallMs: number;
+    readonly trigger: string;
+    readonly isExternalRinging: boolean;
+  };
+  readonly offer?: { readonly seatIds: readonly string[]; readonly sinceWallMs: number };
+  readonly mediaNode?: string;
+  /** Present if the entry is a callback request and the caller is not on the line. */
+  readonly callback?: {
+    readonly number: string;
+    readonly trunkId: string;
+    readonly reason: 'asked' | 'lost';
+    /** The emergency caller could not be reached, and no more attempts are made. */
+    readonly isGivenUp?: true;
+  };
+}
+
+/** Registration of a locally held service address with a carrier that requires it. */
+export interface ControlRegistration {
+  readonly home: string;
+  readonly isRegistered: boolean;
+  /** SIP status of the last REGISTER; 0 if not attempted yet, 408 if there was no response. */
+  readonly lastStatus: number;
+  readonly sinceWallMs: number;
+}
+
+export interface ControlTrunk {
+  readonly trunkId: string;
+  readonly registrations?: readonly ControlRegistration[];
+  readonly isUp?: boolean;
+  readonly lastStatus?: number;
+  /** The trunk's certificate is not trusted, so nothing is sent to it. */
+  readonly isUntrusted?: boolean;
+  readonly sinceWallMs: number;
+  /** Since when ordinary calls have found no free line. */
+  readonly fullSinceWallMs?: number;
+}
+
+/** A test call over a trunk to one of the hospital's emergency numbers. */
+export interface ControlTest {
+  readonly number: string;
+  readonly trunkId: string;
+  readonly outcome?: string;
+  /** The SIP status that ended the call. */
+  readonly status?: number;
+  readonly returnedMs?: number;
+  readonly atWallMs?: number;
+  readonly failuresInARow: number;
+  readonly isOverdue?: boolean;
+}
+
+/** Result of the last reconciler check for inconsistencies left by crashes and lost messages. */
+export interface ControlFinding {
+  readonly what: string;
+  readonly wrong: number;
+  /** Repairs since call control started. */
+  readonly repaired: number;
+  /** When the check last ran; undefined if it has not run yet. */
+  readonly atWallMs?: number;
+}
+
+/** Outcome for the calls of an address that this node took over. */
+export interface ControlTakeover {
+  readonly home: string;
+  readonly from: string;
+  readonly to: string;
+  readonly generation: number;
+  readonly atWallMs: number;
+  readonly isPlanned: boolean;
+  readonly kept: number;
+  readonly lost: number;
+  readonly tookMs: number;
+}
+
+export interface ControlStatus {
+  readonly calls: number;
+  readonly opened: number;
+  readonly waiting: number;
+  readonly seatsReady: number;
+  readonly isMediaReachable: boolean;
+  /** Whether the SIP engine is connected. Absent in older releases. */
+  readonly isEngineConnected?: boolean;
+  /** Whether the partner has a replica of the SIP engine's dialog state; null if unknown. */
+  readonly copies?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
+  readonly isDraining?: boolean;
+  /** More ordinary calls are arriving than the node can serve. */
+  readonly isOverloaded?: boolean;
+  readonly reconciled?: readonly ControlFinding[];
+  /** This node's last takeover of each address. */
+  readonly takeovers?: readonly ControlTakeover[];
+  /** Null if the node has no partner. */
+  readonly partner?: { readonly isLinked: boolean; readonly sinceWallMs: number } | null;
+  readonly tests?: readonly ControlTest[];
+  readonly routing?: { readonly version: number; readonly refused: number | null };
+  readonly records?: {
+    readonly backlog?: {
+      readonly entries: number;
+      readonly oldestAgeMs: number;
+      readonly isStoreReachable: boolean;
+    };
+  };
+  readonly liveState?: LiveRecordsStatus;
+}
+
+export interface ControlSnapshot {
+  readonly status: ControlStatus;
+  readonly calls: readonly ControlCall[];
+  readonly seats: readonly ControlSeat[];
+  readonly trunks: readonly ControlTrunk[];
+  readonly queue: readonly ControlEntry[];
+}

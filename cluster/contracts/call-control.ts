@@ -1,0 +1,124 @@
+/** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_ORDER. */
+import type { Routing } from '../../firmware-config/schema/routing.js';
+import type { Settings } from '../../firmware-config/schema/settings.js';
+import type { StaffChange } from '../../firmware-config/schema/telephony.js';
+import type { ConfigVersion } from '../store/config/config-versions-port.js';
+import type { ControlConfig, ControlDirectory, ControlDryRun, RuleReason } from './call-control-config.js';
+import type {
+  ControlCall,
+  ControlEntry,
+  ControlSeat,
+  ControlSnapshot,
+  ControlStatus,
+  ControlTest,
+  ControlTrunk,
+} from './call-control-status.js';
+import { method } from './contract.js';
+import {
+  anyValue,
+  array,
+  boolean,
+  integer,
+  number,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type Schema,
+} from './params.js';
+
+/** A staff change as a user enters it, with the PIN instead of its hash. */
+export type StaffChangeRequest = StaffChange & { readonly pin?: string };
+
+export interface TriggerResult {
+  readonly action: { readonly kind: string; readonly departmentId?: string };
+  readonly reason: RuleReason;
+  readonly outcome: string;
+  /** The department that has the call now. */
+  readonly departmentId?: string;
+}
+
+export interface ScheduledTest extends ControlTest {
+  /** The earliest time for the next test. */
+  readonly dueWallMs: number;
+}
+
+const shortText = text(2000);
+/** The name of the account that makes a change. */
+const by = shortText;
+const version = integer(1);
+/** The version that the client last saw as active, or 0 for none. Without it, the command applies unconditionally. */
+const insteadOf = optional(integer(0));
+
+/** The agent or seat in a change is validated later, with the whole configuration (CONFIG_INVALID). */
+const staffChange = object({
+  kind: oneOf('putAgent', 'removeAgent', 'putSeat'),
+  pin: optional(string),
+  seen: optional(string),
+}) as Schema<StaffChangeRequest>;
+
+/** Validates a document and stores it as a new version. A missing or invalid one is rejected with CONFIG_INVALID. */
+const propose = method({ document: optional(anyValue), by }).returns<ConfigVersion>();
+const activate = method({ version, by, insteadOf }).returns<ConfigVersion>();
+/** Reactivates the previously active version. */
+const rollBack = method({ by, insteadOf }).returns<ConfigVersion>();
+const listVersions = method({}).returns<readonly ConfigVersion[]>();
+
+export const CALL_CONTROL_CONTRACT = {
+  status: method({}).returns<ControlStatus>(),
+  calls: method({}).returns<readonly ControlCall[]>(),
+  seats: method({}).returns<readonly ControlSeat[]>(),
+  trunks: method({}).returns<readonly ControlTrunk[]>(),
+  /** The queue entries in the order in which they are served. */
+  queue: method({}).returns<readonly ControlEntry[]>(),
+  /** The five results above in one response, because panels poll several times per second. */
+  picture: method({}).returns<ControlSnapshot>(),
+  directory: method({}).returns<ControlDirectory>(),
+
+  /** Runs a feature code as the seat's agent would dial it, e.g. `{command: 'login', numbers: ['1001', '4001']}`. */
+  commandSeat: method({
+    seat: shortText,
+    command: shortText,
+    numbers: optional(array(string)),
+  }).returns<{ readonly outcome: string }>(),
+  /**
+   * Applies the trigger rules to a call. Requires either `key`, a DTMF digit, or `text` and its `source`, a person or a
+   * recogniser. `confidence` defaults to 1.
+   */
+  trigger: method({
+    call: shortText,
+    key: optional(shortText),
+    text: optional(shortText),
+    source: optional(shortText),
+    confidence: optional(number(0, 1)),
+  }).returns<TriggerResult>(),
+  undoEmergency: method({ call: shortText }).returns<{ readonly isUndone: boolean }>(),
+  endCallback: method({ call: shortText }).returns<{ readonly isEnded: boolean }>(),
+  /** Starts or stops draining. Returns the number of calls that remain. */
+  drain: method({ isDraining: boolean }).returns<{ readonly isDraining: boolean; readonly calls: number }>(),
+
+  testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
+  /** Places a test call and returns when it has ended. */
+  runTestCall: method({ number: shortText, trunk: shortText }).returns<ScheduledTest>(),
+
+  routing: method({}).returns<ControlConfig<Routing>>(),
+  routingVersions: listVersions,
+  proposeRouting: propose,
+  /** Starts replaying recent calls against a version. */
+  dryRunRouting: method({ version, by }).returns<ControlDryRun>(),
+  /** The latest dry run; null if none has run since call control started. */
+  routingDryRun: method({}).returns<ControlDryRun | null>(),
+  activateRouting: activate,
+  rollBackRouting: rollBack,
+
+  settings: method({}).returns<ControlConfig<Settings>>(),
+  settingsVersions: listVersions,
+  proposeSettings: propose,
+  activateSettings: activate,
+  rollBackSettings: rollBack,
+
+  changeStaff: method({ change: staffChange, by }).returns<{ readonly done: true }>(),
+};
+
+export type CallControlContract = typeof CALL_CONTROL_CONTRACT;

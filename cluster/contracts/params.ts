@@ -1,0 +1,136 @@
+/**
+ * Builds and checks the JSON Schemas of RPC parameters.
+ *
+ * The schemas are plain objects that typebox accepts, but typebox is not loaded here. Importing its schema builder takes
+ * about 370 ms of CPU and its validator about 490 ms (measured, unbundled), and callers wait for that time whenever the
+ * SIP engine, call control or the node service restarts. A test compares this checker with typebox's.
+ */
+
+/** The subset of JSON Schema that `findInvalidParam` understands. */
+export interface Schema<T = unknown> {
+  readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'array' | 'object';
+  /** A noun phrase that completes "expected ..." in an error message. */
+  readonly description: string;
+  readonly enum?: readonly unknown[];
+  readonly minLength?: number;
+  readonly maxLength?: number;
+  readonly minimum?: number;
+  readonly maximum?: number;
+  readonly items?: Schema;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly required?: readonly string[];
+  /** Carries the type of a valid value. Never set at run time. */
+  readonly valueType?: T;
+}
+
+interface Optional<T = unknown> {
+  readonly optional: Schema<T>;
+}
+
+export type Fields = Readonly<Record<string, Schema | Optional>>;
+
+type ValueOf<Field> = Field extends Optional<infer T> | Schema<infer T> ? T : never;
+
+export type ObjectOf<F extends Fields> = {
+  readonly [Name in keyof F as F[Name] extends Optional ? never : Name]: ValueOf<F[Name]>;
+} & {
+  readonly [Name in keyof F as F[Name] extends Optional ? Name : never]?: ValueOf<F[Name]>;
+};
+
+export const anyValue: Schema = { description: 'any JSON value' };
+export const boolean: Schema<boolean> = { type: 'boolean', description: 'true or false' };
+export const string: Schema<string> = { type: 'string', description: 'a string' };
+
+/** A non-empty string. */
+export function text(maxLength?: number): Schema<string> {
+  if (maxLength === undefined) return { type: 'string', minLength: 1, description: 'a non-empty string' };
+  const description = `a string of 1 to ${String(maxLength)} characters`;
+  return { type: 'string', minLength: 1, maxLength, description };
+}
+
+export function integer(minimum: number): Schema<number> {
+  const description = `an integer of at least ${String(minimum)}`;
+  return { type: 'integer', minimum, maximum: Number.MAX_SAFE_INTEGER, description };
+}
+
+export function number(minimum: number, maximum: number): Schema<number> {
+  const description = `a number from ${String(minimum)} to ${String(maximum)}`;
+  return { type: 'number', minimum, maximum, description };
+}
+
+export function oneOf<T extends string>(...values: readonly T[]): Schema<T> {
+  return { enum: values, description: `one of ${values.join(', ')}` };
+}
+
+export function array<T>(items: Schema<T>): Schema<readonly T[]> {
+  return { type: 'array', items, description: `an array in which each item is ${items.description}` };
+}
+
+export function optional<T>(schema: Schema<T>): Optional<T> {
+  return { optional: schema };
+}
+
+/** An object with the given fields. Other fields are allowed. */
+export function object<F extends Fields>(fields: F): Schema<ObjectOf<F>> {
+  const properties: Record<string, Schema> = {};
+  const required: string[] = [];
+  for (const [name, field] of Object.entries(fields)) {
+    properties[name] = 'optional' in field ? field.optional : field;
+    if (!('optional' in field)) required.push(name);
+  }
+  return { type: 'object', properties, required, description: 'an object' };
+}
+
+export interface InvalidParam {
+  /** The path of the field, such as `version` or `change.kind`. */
+  readonly field: string;
+  /** What the field must be, such as "an integer of at least 1". */
+  readonly expected: string;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function isWithin(value: number, min = -Infinity, max = Infinity): boolean {
+  return value >= min && value <= max;
+}
+
+/** Checks a value, except for the fields of an object. */
+function matches(schema: Schema, value: unknown): boolean {
+  const { type, items, minLength, maxLength, minimum, maximum } = schema;
+  if (type === undefined) return schema.enum?.includes(value) ?? true;
+  switch (type) {
+    case 'boolean':
+      return typeof value === 'boolean';
+    case 'string':
+      return typeof value === 'string' && isWithin(value.length, minLength, maxLength);
+    case 'integer':
+      return typeof value === 'number' && Number.isInteger(value) && isWithin(value, minimum, maximum);
+    case 'number':
+      return typeof value === 'number' && isWithin(value, minimum, maximum);
+    case 'array':
+      return (
+        Array.isArray(value) &&
+        (items === undefined || value.every((item) => findInvalidParam(items, item) === undefined))
+      );
+    case 'object':
+      return isObject(value);
+  }
+}
+
+/** Returns the first field that is missing or does not match its schema. */
+export function findInvalidParam(schema: Schema, value: unknown, path = ''): InvalidParam | undefined {
+  if (!matches(schema, value)) return { field: path, expected: schema.description };
+  if (!isObject(value)) return undefined;
+  for (const [name, property] of Object.entries(schema.properties ?? {})) {
+    const field = path === '' ? name : `${path}.${name}`;
+    if (value[name] === undefined) {
+      if (schema.required?.includes(name) === true) return { field, expected: property.description };
+      continue;
+    }
+    const invalid = findInvalidParam(property, value[name], field);
+    if (invalid !== undefined) return invalid;
+  }
+  return undefined;
+}

@@ -1,0 +1,75 @@
+/** The contract of the SIP engine's admin socket. An invalid parameter is rejected with SIP_BAD_ORDER. */
+import { method } from './contract.js';
+import { boolean, integer, optional, text } from './params.js';
+
+/** The fields that other processes read. The response also has diagnostic counters, which may change at any time. */
+export interface EngineStatus {
+  readonly dialogs: { readonly uas: number; readonly uac: number };
+  readonly bindings: number;
+  /** Number of calls sent to a fallback route since start-up. */
+  readonly relayed: number;
+  /** Messages sent with (`ack`) and without (`alone`) the partner's acknowledgement of their state. */
+  readonly held: { readonly ack: number; readonly alone: number };
+  /** The state of dialog replication, which is `paired` while the partner acknowledges; `none` if it is disabled. */
+  readonly continuity: 'none' | { readonly state: string };
+}
+
+/** The number of records of each kind that a takeover imported. */
+export interface EngineTakeover {
+  readonly addressId: string;
+  readonly generation: number;
+  readonly dialogs: number;
+  /** Unanswered incoming INVITEs. */
+  readonly pendingServer: number;
+  /** Unanswered outgoing INVITEs. */
+  readonly pendingClient: number;
+  /** Final responses awaiting their ACK. */
+  readonly finals: number;
+  readonly bindings: number;
+  /** Records that were unreadable or stale. */
+  readonly refused: number;
+}
+
+export interface EngineTrace {
+  readonly messages: readonly {
+    readonly wallMs: number;
+    readonly direction: 'in' | 'out';
+    readonly from: string;
+    readonly to: string;
+    readonly firstLine: string;
+    readonly cseq: string;
+    readonly hasToTag: boolean;
+  }[];
+  /** Number of older messages that were discarded. */
+  readonly dropped: number;
+  /** The ladder diagram for a terminal, one line per message. */
+  readonly text: string;
+}
+
+type Empty = Record<string, never>;
+
+const ownership = { addressId: text(), generation: integer(0) };
+
+export const SIP_ENGINE_CONTRACT = {
+  status: method({}).returns<EngineStatus>(),
+  /**
+   * Makes the engine own the dialogs of a service address. `isUntaken` means that the partner had not yet taken over
+   * the dialogs that this node handed off.
+   */
+  takeOver: method({ ...ownership, isUntaken: optional(boolean) }).returns<EngineTakeover>(),
+  /** Releases the dialogs of an address that the partner holds in this generation. */
+  letGo: method(ownership).returns<Empty>(),
+  /** Deletes the released dialogs once the partner has taken them over. */
+  forgetLeft: method(ownership).returns<Empty>(),
+  /** Starts recording SIP messages: all of them, those of one call, or those whose headers contain a string. */
+  startTrace: method({
+    callId: optional(text()),
+    containing: optional(text()),
+    maxMessages: optional(integer(0)),
+    ttlMs: optional(integer(0)),
+  }).returns<{ readonly id: string }>(),
+  readTrace: method({ id: text() }).returns<EngineTrace>(),
+  stopTrace: method({ id: text() }).returns<Empty>(),
+};
+
+export type SipEngineContract = typeof SIP_ENGINE_CONTRACT;

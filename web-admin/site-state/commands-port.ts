@@ -1,0 +1,41 @@
+/** Ports for calling the RPC methods of call control and the node service, on this node or another. */
+import type { RpcParams } from '../../cluster/base/local-rpc.js';
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
+
+/** The contracts that the panel uses, keyed by service name. */
+export interface Contracts {
+  readonly calls: CallControlContract;
+  readonly node: NodeServiceContract;
+}
+
+export type Service = keyof Contracts;
+
+/** Sends commands and queries to this node's processes. */
+export interface CommandsPort {
+  /**
+   * Calls an RPC method of a local process.
+   * @throws The process's OperatingError, RPC_UNREACHABLE or RPC_NO_ANSWER.
+   */
+  ask<S extends Service, Name extends MethodName<Contracts[S]>>(
+    service: S,
+    method: Name,
+    ...args: ArgsOf<Contracts[S][Name]>
+  ): Promise<ResultOf<Contracts[S][Name]>>;
+  /** Forwards a request from another node's panel unchanged. The process validates it. Throws like `ask`. */
+  forward(service: Service, method: string, params: RpcParams): Promise<unknown>;
+}
+
+export interface PeerCommandsPort {
+  /**
+   * Calls an RPC method of a process on another node, through that node's panel.
+   * @throws The process's OperatingError, or PANEL_NODE_AWAY.
+   */
+  command<S extends Service, Name extends MethodName<Contracts[S]>>(
+    nodeId: string,
+    service: S,
+    method: Name,
+    ...args: ArgsOf<Contracts[S][Name]>
+  ): Promise<ResultOf<Contracts[S][Name]>>;
+}
