@@ -231,7 +231,7 @@ export class RunningEngine {
       },
     });
     continuity?.onState((state) => {
-      log.warn({ state }, 'the way to the partner has changed');
+      log.warn({ state }, 'dialog replication state changed');
     });
     this.#metricsServer = new MetricsServer({
       clock,
@@ -307,9 +307,9 @@ export class RunningEngine {
     const { log } = this.#parts;
     try {
       const report = await this.engine.resume(addressId);
-      if (report.dialogs + report.pendingServer > 0) log.info(report, 'goes on with the calls of before');
+      if (report.dialogs + report.pendingServer > 0) log.info(report, 'resumed calls after a restart');
     } catch (err) {
-      log.warn({ err, addressId }, 'what was there before cannot be read');
+      log.warn({ err, addressId }, 'cannot read the saved call state; calls were not resumed');
     }
   }
 

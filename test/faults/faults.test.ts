@@ -43,7 +43,7 @@ const EXPECTED: readonly RegExp[] = [
   /^rtpengine\.log: WARNING: .*(Failed to restore call ID .* could not retrieve|'DEL %b': READONLY)/,
   /^redis-(own|partner)\.log: .*(SYNC|MASTER|Connection with (master|replica)|overcommit)/,
   // The SIP engine logs when the partner stops and resumes acknowledging its records.
-  /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner does not hold the records in time)/,
+  /^sip-engine\.log: .*"msg":"(dialog replication state changed|the partner does not hold the records in time)/,
   // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
   // Call control loses and regains the link to its partner.

@@ -211,7 +211,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     await lab.until(lab.phones, seat.extension, id, isOver, 'the call is rejected');
     assert.equal(await lab.trunk.calls('stranger'), []);
     const log = await readFile(`${test.box.stateFolder}/a/log/sip-engine.log`, 'utf8');
-    const line = log.split('\n').find((one) => one.includes('its certificate is not trusted')) ?? '';
+    const line = log.split('\n').find((one) => one.includes('SIP server certificate is not trusted')) ?? '';
     assert.match(line, `${CARRIERS} ${String(WAYS.stranger.port)}`);
     assert.match(line, 'self-signed certificate');
   });

@@ -176,7 +176,7 @@ export class ControlConnection implements Application {
     });
     // 'close' follows. An 'error' event without a listener would crash the process.
     socket.on('error', (error) => {
-      this.#log.debug({ err: error }, 'control connection broke');
+      this.#log.debug({ err: error }, 'control connection failed');
     });
     socket.on('end', () => {
       this.#dispatch({ type: 'peerEnded' });
@@ -191,7 +191,7 @@ export class ControlConnection implements Application {
   #onData(chunk: Buffer): void {
     const violation = this.#decoder.push(chunk);
     if (violation === undefined || this.#state.name === 'Ending' || this.#state.name === 'Gone') return;
-    this.#log.warn({ violation }, 'control connection lost its framing');
+    this.#log.warn({ violation }, 'framing error on control connection');
     this.#dispatch({ type: 'frameViolated' });
   }
 
@@ -257,7 +257,7 @@ export class ControlConnection implements Application {
         this.#announceRoute(effect.verb, effect.isFirst);
         break;
       case 'announceGone':
-        this.#log.info({ reason: effect.reason, tags: this.tags }, 'application gone');
+        this.#log.info({ reason: effect.reason, tags: this.tags }, 'application disconnected');
         this.#announce('onApplicationGone', (handlers) => {
           handlers.onApplicationGone(this, effect.reason);
         });
@@ -287,7 +287,7 @@ export class ControlConnection implements Application {
   #answer(effect: Extract<SessionEffect, { type: 'answer' }>): void {
     const ids = { messageId: this.newMessageId(), requestId: effect.requestId };
     const { outcome, text } = effect;
-    if (outcome === 'NO') this.#log.warn({ said: text }, 'control connection refused');
+    if (outcome === 'NO') this.#log.warn({ said: text }, 'control connection rejected');
     if (outcome === 'OK') this.#write(text === undefined ? writeOk(ids) : writeOk(ids, text));
     else this.#write(outcome === 'NO' ? writeNo(ids, text ?? '') : writeNok(ids, text ?? ''));
   }
@@ -313,7 +313,7 @@ export class ControlConnection implements Application {
       call(this.#options.handlers);
       return true;
     } catch (error) {
-      this.#log.error({ err: error, handler }, 'handler of a control connection failed');
+      this.#log.error({ err: error, handler }, 'control connection handler failed');
       return false;
     }
   }
@@ -330,7 +330,10 @@ export class ControlConnection implements Application {
     if (!this.#socket.writable) return true;
     const frame = encodeFrame(reply);
     if (this.#socket.writableLength + frame.length > this.#outgoingBytesMax) {
-      this.#log.warn({ outgoingBytes: this.#socket.writableLength }, 'application does not read');
+      this.#log.warn(
+        { outgoingBytes: this.#socket.writableLength },
+        'application is not reading from its control connection',
+      );
       this.#dispatch({ type: 'queueFull' });
       return false;
     }

@@ -88,7 +88,7 @@ export class ControlServer {
 
   /** @throws RangeError if the secret is empty, since any client could then authenticate. */
   constructor(options: ControlServerOptions) {
-    if (options.secret === '') throw new RangeError('the control port needs a secret');
+    if (options.secret === '') throw new RangeError('the control port requires a secret');
     this.#options = options;
     this.#limits = options.limits ?? LIMITS;
   }
@@ -124,7 +124,7 @@ export class ControlServer {
       });
     });
     server.on('error', (error) => {
-      this.#options.log.error({ err: error }, 'control port failed to accept');
+      this.#options.log.error({ err: error }, 'failed to accept a control connection');
     });
     this.#listeners.push(listener);
     return server.address() as AddressInfo;

@@ -29,7 +29,7 @@ function readAnswer(answer: IncomingMessage, bytesMax: number, settle: Settle): 
   let size = 0;
   answer.on('data', (part: Buffer) => {
     size += part.length;
-    if (size > bytesMax) settle({ error: new Error(`the answer has more than ${String(bytesMax)} bytes`) });
+    if (size > bytesMax) settle({ error: new Error(`the response exceeds ${String(bytesMax)} bytes`) });
     else parts.push(part);
   });
   answer.on('error', (error) => {
@@ -76,16 +76,16 @@ export function queryHttp(query: HttpQuery): Promise<string> {
       } else resolve(outcome.text);
     };
     const onAbort = (): void => {
-      settle({ error: new Error('it is not needed any more') });
+      settle({ error: new Error('the request was aborted') });
     };
     const request = open(query, (answer) => {
       readAnswer(answer, query.answerBytesMax, settle);
     });
     const connecting = clock.schedule(connectMs, () => {
-      settle({ error: new Error(`no connection within ${String(connectMs)} ms`) });
+      settle({ error: new Error(`connection timed out after ${String(connectMs)} ms`) });
     });
     const answering = clock.schedule(timeoutMs, () => {
-      settle({ error: new Error(`no answer within ${String(timeoutMs)} ms`) });
+      settle({ error: new Error(`response timed out after ${String(timeoutMs)} ms`) });
     });
     timers.push(connecting, answering);
     whenConnected(request, url.protocol === 'https:', () => {

@@ -89,7 +89,7 @@ export class RequestHandler {
     this.#asked += 1;
     try {
       const decision = findRoutingDecision(await this.#fetchBody(handler, request, source, signal));
-      if (decision === undefined) throw new Error('the answer is no decision');
+      if (decision === undefined) throw new Error('the response is not a valid routing decision');
       this.#noteHealth(handler);
       return decision;
     } catch (error) {
@@ -128,7 +128,7 @@ export class RequestHandler {
     if (this.#unhealthy.has(method) === (error !== undefined)) return;
     if (error === undefined) {
       this.#unhealthy.delete(method);
-      this.#options.log.info({ method }, 'request handler answers again');
+      this.#options.log.info({ method }, 'request handler recovered');
     } else {
       this.#unhealthy.add(method);
       this.#options.log.warn({ method, err: error }, 'request handler failed');

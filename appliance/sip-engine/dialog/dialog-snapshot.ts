@@ -44,7 +44,7 @@ export function writeDialogSnapshot(
 type Fields = Readonly<Record<string, unknown>>;
 
 function bad(field: string): never {
-  throw new TypeError(`not a snapshot of a dialog: its field "${field}" is wrong`);
+  throw new TypeError(`invalid dialog snapshot: field "${field}" is missing or malformed`);
 }
 
 function fieldsOf(value: unknown, field: string): Fields {

@@ -36,7 +36,7 @@ function parseAuthParams(scanner: ValueScanner): AuthParams {
   do {
     const name = scanner.token('a parameter').toLowerCase();
     // With a duplicate parameter, one value could be verified and the other used.
-    if (params[name] !== undefined) throw scanner.error('a parameter twice before');
+    if (params[name] !== undefined) throw scanner.error('duplicate parameter');
     if (!scanner.takeSeparator(EQUALS)) throw scanner.error('expected a value');
     params[name] = scanner.code === QUOTE ? scanner.quotedString() : scanner.run(PARAM_VALUE, 'a value');
   } while (scanner.takeSeparator(COMMA));

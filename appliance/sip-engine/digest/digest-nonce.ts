@@ -34,8 +34,10 @@ export class DigestNonces {
     this.#key = key;
     this.#realm = realm;
     this.#addressId = Buffer.from(addressId, 'utf8');
-    if (key.length < KEY_BYTES_MIN) throw new RangeError(`the key has ${String(key.length)} bytes, not 32`);
-    if (this.#addressId.length > ADDRESS_ID_BYTES_MAX) throw new RangeError('the address id is too long');
+    if (key.length < KEY_BYTES_MIN)
+      throw new RangeError(`the nonce key must be 32 bytes, got ${String(key.length)}`);
+    if (this.#addressId.length > ADDRESS_ID_BYTES_MAX)
+      throw new RangeError('the service address ID is too long');
   }
 
   /** Creates a unique nonce. Two phones challenged in the same millisecond must not share a nonce count. */

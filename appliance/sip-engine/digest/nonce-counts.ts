@@ -25,7 +25,7 @@ export class NonceCounts {
 
   /** @throws RangeError if the limit is below 1. */
   constructor(max: number) {
-    if (!(max >= 1)) throw new RangeError('at least one nonce has to be kept');
+    if (!(max >= 1)) throw new RangeError('the nonce capacity must be at least 1');
     this.#max = max;
   }
 

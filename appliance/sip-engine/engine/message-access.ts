@@ -18,7 +18,7 @@ const MAX_FORWARDS = '70';
  */
 export function parseOwnMessage(bytes: Buffer): SipMessage {
   const parsed = parseSipMessage(bytes);
-  if (parsed.kind !== 'message') throw new SipSyntaxError('a stored message is unreadable');
+  if (parsed.kind !== 'message') throw new SipSyntaxError('cannot parse a stored message');
   return parsed.message;
 }
 

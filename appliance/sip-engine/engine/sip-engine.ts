@@ -350,7 +350,7 @@ export class SipEngine {
       user: this.#makeUser(),
       onUserError: (error, transaction) => {
         const fields = { err: error, method: transaction?.method };
-        log.write('error', fields, 'a request could not be dealt with');
+        log.write('error', fields, 'failed to handle a request');
         if (transaction?.side === 'server') this.#failServer(transaction);
       },
       transactionsReserved: Math.floor(transactionsMax * RESERVED_SHARE),

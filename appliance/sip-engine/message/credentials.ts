@@ -27,7 +27,7 @@ function skipAuthParam(scanner: ValueScanner): void {
   }
   const start = scanner.pos;
   while (isBareValueCharacter(scanner.code)) scanner.pos += 1;
-  if (scanner.pos === start) throw scanner.error('expected a value of the parameter');
+  if (scanner.pos === start) throw scanner.error('expected a parameter value');
 }
 
 function skipAuthParams(scanner: ValueScanner): void {
@@ -41,7 +41,7 @@ export function assertCredentials(value: string): void {
   const scanner = new ValueScanner(value, 'credentials');
   scanner.skipBlanks();
   scanner.token('a scheme');
-  if (!isBlank(scanner.code)) throw new SipSyntaxError('credentials: without parameters');
+  if (!isBlank(scanner.code)) throw new SipSyntaxError('credentials: parameters are missing');
   scanner.skipBlanks();
   skipAuthParams(scanner);
 }

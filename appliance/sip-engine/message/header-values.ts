@@ -69,7 +69,7 @@ export function parseMaxForwards(value: string): number {
 export function parseSeconds(value: string, what: string): number {
   const digits = trimBlanks(value);
   if (isAllOf(digits, DIGIT)) return findNumber(digits, UINT32_MAX) ?? UINT32_MAX;
-  throw new SipSyntaxError(`${what}: no seconds: ${quoteForError(value)}`);
+  throw new SipSyntaxError(`${what}: not a number of seconds: ${quoteForError(value)}`);
 }
 
 /** Parses a number that may be followed by a comment or parameters, as in Retry-After and Min-SE. */
@@ -91,7 +91,7 @@ export function parseCSeq(value: string): CSeq {
 
 export function parseCallId(value: string): string {
   const callId = trimBlanks(value);
-  if (!isAllOf(callId, CALL_ID)) throw new SipSyntaxError(`Call-ID: not one: ${quoteForError(value)}`);
+  if (!isAllOf(callId, CALL_ID)) throw new SipSyntaxError(`Call-ID: invalid value: ${quoteForError(value)}`);
   return callId;
 }
 
@@ -121,7 +121,8 @@ export function parseSessionExpires(value: string): SessionExpires {
   const refresher = plainParam(scanner.params()['refresher'])?.toLowerCase();
   scanner.end();
   if (refresher === undefined) return Object.freeze({ interval });
-  if (refresher !== 'uac' && refresher !== 'uas') throw new SipSyntaxError('Session-Expires: bad refresher');
+  if (refresher !== 'uac' && refresher !== 'uas')
+    throw new SipSyntaxError('Session-Expires: invalid refresher');
   return Object.freeze({ interval, refresher });
 }
 
@@ -133,7 +134,8 @@ export function parseReplaces(value: string): Replaces {
   scanner.end();
   const toTag = plainParam(params['to-tag']);
   const fromTag = plainParam(params['from-tag']);
-  if (toTag === undefined || fromTag === undefined) throw new SipSyntaxError('Replaces: without its tags');
+  if (toTag === undefined || fromTag === undefined)
+    throw new SipSyntaxError('Replaces: to-tag or from-tag is missing');
   return Object.freeze({ callId, toTag, fromTag, earlyOnly: params['early-only'] !== undefined });
 }
 

@@ -31,12 +31,12 @@ function assertWireText(text: string, what: string): void {
   for (let index = 0; index < text.length; index += 1) {
     const code = codeAt(text, index);
     if (code === 0 || code === 0x0a || code === 0x0d || code > 0xff)
-      throw new TypeError(`${what}: no text for one line: ${quoteForError(text)}`);
+      throw new TypeError(`${what}: not a valid single-line value: ${quoteForError(text)}`);
   }
 }
 
 function lineOf(name: string, value: string): string {
-  if (!isAllOf(name, TOKEN)) throw new TypeError(`not the name of a header: ${quoteForError(name)}`);
+  if (!isAllOf(name, TOKEN)) throw new TypeError(`invalid header name: ${quoteForError(name)}`);
   assertWireText(value, name);
   return `${findHeaderName(name)?.name ?? name}: ${value}`;
 }
@@ -54,13 +54,13 @@ function otherValuesOf(line: string): string[] {
 
 function requestLine(method: string, uri: string): string {
   if (!isAllOf(method, TOKEN) || !isAllOf(uri, URI))
-    throw new TypeError(`no request line: ${quoteForError(`${method} ${uri}`)}`);
+    throw new TypeError(`invalid request line: ${quoteForError(`${method} ${uri}`)}`);
   return `${method} ${uri} SIP/2.0`;
 }
 
 function statusLine(status: number, reason: string): string {
   if (!Number.isInteger(status) || status < 100 || status > 699)
-    throw new TypeError(`no status of a response: ${String(status)}`);
+    throw new TypeError(`invalid response status: ${String(status)}`);
   assertWireText(reason, 'reason');
   return `SIP/2.0 ${String(status)} ${reason}`;
 }

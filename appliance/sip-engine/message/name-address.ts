@@ -86,7 +86,7 @@ function scanNameAddress(scanner: ValueScanner): NameAddress {
   const { tag } = params;
   // tag-param = "tag" EQUAL token. The tag is part of the dialog ID, and other parsers would read `a:b` or a quoted
   // value differently.
-  if (tag !== undefined && (tag === true || !isAllOf(tag, TOKEN))) throw scanner.error('a bad tag before');
+  if (tag !== undefined && (tag === true || !isAllOf(tag, TOKEN))) throw scanner.error('invalid tag');
   const displayName = rawName === '' ? '' : readableName(rawName);
   return tag === undefined ? { displayName, uri, params } : { displayName, uri, tag, params };
 }

@@ -82,7 +82,7 @@ class UriScanner extends ValueScanner {
     const start = this.pos;
     this.pos = skipClass(this.text, start, this.text.length, bits);
     const part = this.text.slice(start, this.pos);
-    if (!hasWholeEscapes(part)) throw this.error('a bad escape before');
+    if (!hasWholeEscapes(part)) throw this.error('invalid escape sequence');
     return unescapeAll(part);
   }
 
@@ -103,7 +103,7 @@ class UriScanner extends ValueScanner {
       const name = this.#part(URI_PARAM).toLowerCase();
       if (name === '') throw this.error('expected a parameter');
       // RFC 3261 19.1.1: a name must not appear more than once.
-      if (params[name] !== undefined) throw this.error(`the parameter ${quoteForError(name)} twice before`);
+      if (params[name] !== undefined) throw this.error(`duplicate parameter ${quoteForError(name)}`);
       params[name] = this.#take(EQUALS) ? this.#part(URI_PARAM) : true;
     }
     return params;
@@ -136,10 +136,10 @@ function parseUserInfo(text: string): UserInfo {
   const colon = text.indexOf(':');
   const user = colon < 0 ? text : text.slice(0, colon);
   if (!isAllOf(user, USER) || !hasWholeEscapes(text))
-    throw new SipSyntaxError(`URI: bad user ${quoteForError(user)}`);
+    throw new SipSyntaxError(`URI: invalid user ${quoteForError(user)}`);
   if (colon < 0) return { user };
   const password = text.slice(colon + 1);
-  if (password !== '' && !isAllOf(password, PASSWORD)) throw new SipSyntaxError('URI: bad password');
+  if (password !== '' && !isAllOf(password, PASSWORD)) throw new SipSyntaxError('URI: invalid password');
   return { user, password };
 }
 
@@ -150,7 +150,7 @@ function parseUserInfo(text: string): UserInfo {
 export function parseSipUri(text: string): SipUri {
   const scheme = findUriScheme(text);
   if (scheme !== 'sip' && scheme !== 'sips')
-    throw new SipSyntaxError(`URI: not a sip URI: ${quoteForError(text)}`);
+    throw new SipSyntaxError(`URI: not a SIP URI: ${quoteForError(text)}`);
   const start = scheme.length + 1;
   const at = text.indexOf(String.fromCharCode(AT), start);
   const userInfo = at < 0 ? undefined : parseUserInfo(text.slice(start, at));
@@ -159,7 +159,7 @@ export function parseSipUri(text: string): SipUri {
   const port = scanner.optionalPort();
   const params = scanner.uriParams();
   const headers = scanner.uriHeaders();
-  if (!scanner.isAtEnd) throw scanner.error('something unexpected');
+  if (!scanner.isAtEnd) throw scanner.error('unexpected text');
   const uri: Draft<SipUri> = { scheme, host, params, headers };
   if (userInfo?.user !== undefined) uri.user = userInfo.user;
   if (userInfo?.password !== undefined) uri.password = userInfo.password;
@@ -179,7 +179,7 @@ export function assertUri(text: string): void {
     return;
   }
   if (scheme === undefined || text.length === scheme.length + 1 || !isAllOf(text, URI))
-    throw new SipSyntaxError(`URI: not one: ${quoteForError(text)}`);
+    throw new SipSyntaxError(`URI: invalid syntax: ${quoteForError(text)}`);
 }
 
 /** Normalises a user part for case-sensitive comparison by decoding escapes, except those of reserved characters. */

@@ -109,7 +109,8 @@ export class ValueScanner {
       else if (isInClass(code, QUOTED)) index += 1;
       else throw this.error('expected a closed quoted string');
       // A quoted-pair is "\" and an ASCII character, so part of a UTF-8 character cannot be escaped.
-      if (code === BACKSLASH && codeAt(this.text, index - 1) > 0x7f) throw this.error('a bad escape');
+      if (code === BACKSLASH && codeAt(this.text, index - 1) > 0x7f)
+        throw this.error('invalid escape sequence');
     }
     this.pos = index + 1;
     return this.text.slice(start, this.pos);
@@ -149,7 +150,7 @@ export class ValueScanner {
       const name = this.token('a parameter').toLowerCase();
       const earlier = params[name];
       if (earlier !== undefined && name !== repeatable)
-        throw this.error(`the parameter ${quoteForError(name)} twice before`);
+        throw this.error(`duplicate parameter ${quoteForError(name)}`);
       const value = this.takeSeparator(0x3d) ? this.#paramValue() : true;
       this.hasSurplus ||= earlier !== undefined;
       params[name] = earlier ?? value;
@@ -158,13 +159,13 @@ export class ValueScanner {
   }
 
   #paramValue(): string {
-    return this.code === QUOTE ? this.quotedString() : this.run(PARAM_VALUE, 'a value of the parameter');
+    return this.code === QUOTE ? this.quotedString() : this.run(PARAM_VALUE, 'a parameter value');
   }
 
   /** @throws SipSyntaxError if anything but white space remains. */
   end(): void {
     this.skipBlanks();
-    if (!this.isAtEnd) throw this.error('something unexpected');
+    if (!this.isAtEnd) throw this.error('unexpected text');
   }
 }
 

@@ -34,20 +34,20 @@ function numberParam(params: SipParams, name: string, max: number): number | und
   const value = params[name];
   if (value === undefined) return undefined;
   const number = value === true ? undefined : findNumber(value, max);
-  if (number === undefined) throw new SipSyntaxError(`Via: bad ${name}`);
+  if (number === undefined) throw new SipSyntaxError(`Via: invalid ${name}`);
   return number;
 }
 
 function textParam(params: SipParams, name: string): string | undefined {
   const value = params[name];
-  if (value === true || value?.startsWith('"') === true) throw new SipSyntaxError(`Via: bad ${name}`);
+  if (value === true || value?.startsWith('"') === true) throw new SipSyntaxError(`Via: invalid ${name}`);
   return value;
 }
 
 function branchOf(params: SipParams): string | undefined {
   const branch = textParam(params, 'branch');
   // The branch is part of the transaction key, so it must have only one spelling.
-  if (branch !== undefined && !isAllOf(branch, TOKEN)) throw new SipSyntaxError('Via: bad branch');
+  if (branch !== undefined && !isAllOf(branch, TOKEN)) throw new SipSyntaxError('Via: invalid branch');
   return branch;
 }
 
@@ -113,7 +113,7 @@ export function parseTopVia(value: string): Via {
   const scanner = new ValueScanner(value, 'Via');
   const via = scanVia(scanner);
   scanner.skipBlanks();
-  if (!scanner.isAtEnd && scanner.code !== COMMA) throw scanner.error('something unexpected');
+  if (!scanner.isAtEnd && scanner.code !== COMMA) throw scanner.error('unexpected text');
   return via;
 }
 

@@ -66,7 +66,7 @@ export class EngineMetrics {
     this.#outgoing = this.#addAnswered('out', 'outgoing');
     this.#lag = this.#addHistogram(
       'wardline_sip_loop_lag_seconds',
-      'how late a timer of the event loop was, looked at every 100 ms',
+      'Event loop lag in seconds, sampled every 100 ms',
       LAG_BUCKETS,
     );
   }
@@ -130,83 +130,98 @@ export class EngineMetrics {
   #addMessageCounters(): void {
     this.#addCounter(
       'drachtio_sip_requests_in_total',
-      'count of sip requests received',
+      'Number of SIP requests received',
       ['method'],
       (add) => {
         this.#requestsIn.forEach(add);
       },
     );
-    this.#addCounter('drachtio_sip_requests_out_total', 'count of sip requests sent', ['method'], (add) => {
+    this.#addCounter('drachtio_sip_requests_out_total', 'Number of SIP requests sent', ['method'], (add) => {
       this.#requestsOut.forEach(add);
     });
     const labels = ['method', 'code'];
-    this.#addCounter('drachtio_sip_responses_in_total', 'count of sip responses received', labels, (add) => {
+    this.#addCounter('drachtio_sip_responses_in_total', 'Number of SIP responses received', labels, (add) => {
       this.#responsesIn.forEach(add);
     });
-    this.#addCounter('drachtio_sip_responses_out_total', 'count of sip responses sent', labels, (add) => {
+    this.#addCounter('drachtio_sip_responses_out_total', 'Number of SIP responses sent', labels, (add) => {
       this.#responsesOut.forEach(add);
     });
   }
 
   #addOwnCounters({ relayedCalls }: EngineReadings): void {
-    this.#addCounter('wardline_sip_refused_total', 'messages turned away', ['reason'], (add) => {
-      for (const [reason, count] of this.#refused) add({ reason }, count);
-    });
-    const help = 'waits for the partner to hold the state of a call, by how they ended';
+    this.#addCounter(
+      'wardline_sip_refused_total',
+      'Number of messages rejected or dropped, by reason',
+      ['reason'],
+      (add) => {
+        for (const [reason, count] of this.#refused) add({ reason }, count);
+      },
+    );
+    const help = 'Number of waits for the partner to acknowledge call state, by outcome';
     this.#addCounter('wardline_sip_continuity_waits_total', help, ['outcome'], (add) => {
       for (const [outcome, count] of Object.entries(this.#continuity)) add({ outcome }, count);
     });
-    const relayed = 'calls that no application answered and that went on by the fallback table';
+    const relayed = 'Number of calls sent to a fallback route because no application handled them';
     this.#addCounter('wardline_sip_relayed_calls_total', relayed, [], (add) => {
       add({}, relayedCalls());
     });
   }
 
   #addDrachtioGauges(readings: EngineReadings): void {
-    this.#addGauge('drachtio_stable_dialogs', 'count of SIP dialogs in progress', ['type'], (set) => {
+    this.#addGauge('drachtio_stable_dialogs', 'Number of SIP dialogs in progress', ['type'], (set) => {
       for (const [type, count] of Object.entries(readings.stableDialogs())) set({ type }, count);
     });
-    this.#addGauge('drachtio_app_connections', 'count of connections to applications', [], (set) => {
+    this.#addGauge('drachtio_app_connections', 'Number of application connections', [], (set) => {
       set({}, readings.appConnections());
     });
-    this.#addGauge('drachtio_registered_endpoints', 'count of registered endpoints', [], (set) => {
+    this.#addGauge('drachtio_registered_endpoints', 'Number of registered endpoints', [], (set) => {
       set({}, readings.registeredEndpoints());
     });
   }
 
   #addOwnGauges(readings: EngineReadings): void {
     const labels = ['machine', 'state'];
-    this.#addGauge('wardline_sip_transactions', 'transactions that exist', labels, (set) => {
+    this.#addGauge('wardline_sip_transactions', 'Number of active SIP transactions', labels, (set) => {
       for (const [name, count] of Object.entries(readings.transactionsByState())) {
         const [machine = '', state = ''] = name.split('.');
         set({ machine, state }, count);
       }
     });
-    const waiting = 'bytes that wait for applications to read them';
+    const waiting = 'Bytes queued for sending to applications';
     this.#addGauge('wardline_sip_control_queue_bytes', waiting, [], (set) => {
       set({}, readings.controlQueueBytes());
     });
-    const lag = 'how late the event loop was since the last scrape';
+    const lag = 'Event loop lag in seconds since the last scrape';
     this.#addGauge('wardline_sip_loop_lag_recent_seconds', lag, ['stat'], (set) => {
       for (const [stat, ms] of Object.entries(readings.loopLag())) set({ stat }, Number(ms) / 1000);
     });
-    this.#addGauge('wardline_sip_overloaded', '1 while new INVITEs are turned away', [], (set) => {
-      set({}, readings.isOverloaded() ? 1 : 0);
-    });
+    this.#addGauge(
+      'wardline_sip_overloaded',
+      '1 while sustained event loop lag makes /health report overload; no request is rejected because of it',
+      [],
+      (set) => {
+        set({}, readings.isOverloaded() ? 1 : 0);
+      },
+    );
   }
 
   #addConstants(version: string, startedWallMs: number): void {
-    this.#addCounter('drachtio_build_info', 'version running', ['version'], (add) => {
+    this.#addCounter('drachtio_build_info', 'Version of the running SIP engine', ['version'], (add) => {
       add({ version }, 1);
     });
-    this.#addGauge('drachtio_time_started', 'start time', [], (set) => {
-      set({}, startedWallMs / 1000);
-    });
+    this.#addGauge(
+      'drachtio_time_started',
+      'Start time of the SIP engine in seconds since the Unix epoch',
+      [],
+      (set) => {
+        set({}, startedWallMs / 1000);
+      },
+    );
   }
 
   #addAnswered(direction: 'in' | 'out', word: string): Answered {
-    const answer = `time to answer ${word} call`;
-    const postDial = `call post-dial delay in seconds, ${word}`;
+    const answer = `Time to answer ${word} calls in seconds`;
+    const postDial = `Post-dial delay of ${word} calls in seconds`;
     return {
       answer: this.#addHistogram(`drachtio_call_answer_seconds_${direction}`, answer, ANSWER_BUCKETS),
       postDial: this.#addHistogram(`drachtio_call_pdd_seconds_${direction}`, postDial, ANSWER_BUCKETS),

@@ -74,14 +74,14 @@ function rung(message: LadderMessage, ends: readonly string[]): string {
  * @returns Newline-terminated lines, or a single placeholder line if there are no messages.
  */
 export function ladderText(messages: readonly LadderMessage[], dropped: number): string {
-  if (messages.length === 0) return 'no message yet\n';
+  if (messages.length === 0) return 'no messages yet\n';
   const ends = endsOf(messages);
   const margin = ' '.repeat(TIME_WIDTH + COLUMN / 2);
   const head = ends.map((end) => centred(end, COLUMN - 1)).join(' ');
   const lines = messages.map(
     (message) => `${timeOf(message.wallMs)}${margin.slice(TIME_WIDTH)}${rung(message, ends)}`,
   );
-  const older = dropped === 0 ? [] : [`(${String(dropped)} older messages are not kept)`];
+  const older = dropped === 0 ? [] : [`(${String(dropped)} older messages were discarded)`];
   return [...older, `${' '.repeat(TIME_WIDTH)}${head}`, ...lines]
     .map((line) => `${line.trimEnd()}\n`)
     .join('');

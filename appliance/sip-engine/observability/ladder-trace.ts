@@ -96,7 +96,7 @@ class Trace {
 function bounded(value: number | undefined, usual: number, max: number): number {
   const number = value ?? usual;
   if (Number.isSafeInteger(number) && number >= 1 && number <= max) return number;
-  throw new RangeError(`expected a whole number from 1 to ${String(max)}, not ${String(number)}`);
+  throw new RangeError(`expected an integer from 1 to ${String(max)}, got ${String(number)}`);
 }
 
 function hasInHeaders(bytes: Buffer, text: string): boolean {
@@ -157,7 +157,8 @@ export class LadderTrace {
    * @throws RangeError if an option is out of range or too many traces are running.
    */
   start(request: LadderTraceRequest = {}): string {
-    if (this.#traces.size >= TRACES_MAX) throw new RangeError(`${String(TRACES_MAX)} traces run already`);
+    if (this.#traces.size >= TRACES_MAX)
+      throw new RangeError(`${String(TRACES_MAX)} traces are already running`);
     const { clock, rng } = this.#options;
     const id = Buffer.from(rng.bytes(ID_BYTES)).toString('hex');
     const trace = new Trace(request);

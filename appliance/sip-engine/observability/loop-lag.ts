@@ -76,7 +76,7 @@ export class LoopLag {
     this.#options = options;
     this.#limits = options.limits ?? LIMITS;
     if (!(this.#limits.leaveMs < this.#limits.enterMs))
-      throw new RangeError('leaveMs has to be below enterMs');
+      throw new RangeError('leaveMs must be less than enterMs');
   }
 
   get isOverloaded(): boolean {

@@ -165,6 +165,6 @@ export class MetricsServer {
   #logOnce(error: unknown): void {
     if (this.#hasLogged) return;
     this.#hasLogged = true;
-    this.#options.log.error({ err: error }, 'metrics cannot be served, said once');
+    this.#options.log.error({ err: error }, 'failed to serve metrics; further errors are not logged');
   }
 }

@@ -15,7 +15,7 @@ export class ProxyKey {
 
   /** @throws RangeError if the key is shorter than 16 bytes. */
   constructor(key: Buffer) {
-    if (key.length < 16) throw new RangeError('the key of the proxy needs at least 16 bytes');
+    if (key.length < 16) throw new RangeError('the proxy key must be at least 16 bytes');
     this.#key = key;
   }
 

@@ -166,7 +166,7 @@ export class DnsResolver {
   #withTimeout<T>(answer: Promise<T>, deadlineMs: number): Promise<T> {
     return new Promise((resolve, reject) => {
       const timer = this.#options.clock.schedule(deadlineMs, () => {
-        reject(new Error('no answer in time'));
+        reject(new Error('DNS query timed out'));
       });
       answer.then(resolve, reject).finally(() => {
         timer.cancel();

@@ -140,7 +140,7 @@ export class TimerWheel {
    * @throws RangeError if the delay is not a finite number.
    */
   schedule(delayMs: number, target: TimerTarget, name = ''): WheelTimer {
-    if (!Number.isFinite(delayMs)) throw new RangeError(`no delay for a timer: ${String(delayMs)}`);
+    if (!Number.isFinite(delayMs)) throw new RangeError(`invalid timer delay: ${String(delayMs)}`);
     this.#passEmptyTicks();
     const step = delayMs < LONG_MS ? 1 : TICKS_TOGETHER;
     const wanted = this.#nowInTicks() + Math.max(0, delayMs) / TICK_MS - ROUNDING;
@@ -246,5 +246,5 @@ export class TimerWheel {
 function throwTogether(errors: readonly unknown[]): never {
   const [first] = errors;
   if (errors.length === 1 && first instanceof Error) throw first;
-  throw new AggregateError(errors, `${String(errors.length)} timers threw`);
+  throw new AggregateError(errors, `${String(errors.length)} timer callbacks failed`);
 }

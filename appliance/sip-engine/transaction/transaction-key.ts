@@ -118,7 +118,7 @@ const RANDOM_BYTES = 10;
 export function createBranchSource(options: { readonly addressId: string; readonly rng: Rng }): () => string {
   const { addressId, rng } = options;
   if (!ADDRESS_ID_PATTERN.test(addressId)) {
-    throw new RangeError(`"${addressId}" is no id of a service address: 1 to 16 letters and digits`);
+    throw new RangeError(`invalid service address ID "${addressId}": expected 1 to 16 letters and digits`);
   }
   return () => `${COOKIE}${addressId}-${Buffer.from(rng.bytes(RANDOM_BYTES)).toString('hex')}`;
 }

@@ -93,7 +93,7 @@ export interface TransactionCounts {
 
 function checkLimits(max: number, reserved: number): void {
   if (Number.isSafeInteger(max) && max > reserved && Number.isSafeInteger(reserved) && reserved >= 0) return;
-  throw new RangeError(`no limits of transactions: ${String(max)}, of these ${String(reserved)} reserved`);
+  throw new RangeError(`invalid transaction limits: maximum ${String(max)}, reserved ${String(reserved)}`);
 }
 
 export class TransactionLayer<M, F extends Flow> {

@@ -51,7 +51,7 @@ export type TransactionRecord =
 type Fields = Readonly<Record<string, unknown>>;
 
 function badRecord(field: string, expected: string): never {
-  throw new TypeError(`not a record of a transaction: its field "${field}" is not ${expected}`);
+  throw new TypeError(`invalid transaction record: field "${field}" is not ${expected}`);
 }
 
 function text(fields: Fields, field: string): string {
@@ -120,6 +120,6 @@ export function parseTransactionRecord(value: unknown): TransactionRecord {
       return { kind: 'recentInviteFinal', key, hasOldKey, response, lastStatus, expiresWallMs, ...tag };
     }
     default:
-      return badRecord('kind', 'one of the three kinds');
+      return badRecord('kind', 'a known transaction kind');
   }
 }

@@ -39,7 +39,7 @@ export function completeSettings(given: Partial<TransactionSettings>): Transacti
   const settings = { ...DEFAULT_TRANSACTION_SETTINGS, ...given };
   for (const [name, value] of Object.entries<number | undefined>(settings)) {
     const isRight = value === undefined ? name === 'tryingMs' : Number.isFinite(value) && value >= 1;
-    if (!isRight) throw new RangeError(`${name} is not a number of milliseconds from 1: ${String(value)}`);
+    if (!isRight) throw new RangeError(`${name} must be a duration of at least 1 ms, got ${String(value)}`);
   }
   return settings;
 }

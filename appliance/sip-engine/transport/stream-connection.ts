@@ -91,7 +91,7 @@ export class StreamConnection {
     const { outgoingBytesMax } = this.#context.limits;
     if (this.isClosed || !this.#socket.writable) this.#report(sender, 'connectionGone');
     else if (this.#waitingBytes + this.#socket.writableLength + bytes.length > outgoingBytesMax) {
-      this.#context.log.write('warn', this.#name(), 'SIP connection closed: the peer does not read');
+      this.#context.log.write('warn', this.#name(), 'SIP connection closed: the peer is not reading');
       this.#report(sender, 'queueFull');
       this.destroy('queueFull');
     } else if (this.#waiting === undefined) this.#write(bytes, sender);
@@ -124,7 +124,7 @@ export class StreamConnection {
     socket.on('error', (error) => {
       this.#error = error;
       if (this.#waiting !== undefined && isUntrusted(socket)) this.#onUntrusted(error);
-      else this.#context.log.write('debug', { err: error, ...this.#name() }, 'SIP connection broke');
+      else this.#context.log.write('debug', { err: error, ...this.#name() }, 'SIP connection failed');
     });
     socket.on('close', () => {
       this.#onSocketClosed();
@@ -138,7 +138,7 @@ export class StreamConnection {
     this.#context.log.write(
       'error',
       fields,
-      'nothing is sent to a SIP server: its certificate is not trusted',
+      'SIP server certificate is not trusted; no messages are sent to it',
     );
   }
 
@@ -205,7 +205,7 @@ export class StreamConnection {
   #linger(fault: string, isAnswerable: boolean): void {
     this.#isEnding = true;
     this.#context.meter.refused('unframeable');
-    this.#context.log.write('info', { fault, ...this.#name() }, 'SIP connection lost its framing');
+    this.#context.log.write('info', { fault, ...this.#name() }, 'framing error on SIP connection');
     this.#messageTimer?.cancel();
     if (!isAnswerable) {
       this.destroy();

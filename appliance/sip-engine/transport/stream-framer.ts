@@ -129,7 +129,7 @@ export class StreamFramer {
     if (this.#start === this.#end) return false;
     this.#pingBytes = 0;
     if (isInClass(this.#buffer[this.#start] ?? NaN, TOKEN)) return true;
-    this.#fault = 'this is no SIP';
+    this.#fault = 'not a SIP message';
     return false;
   }
 

@@ -81,7 +81,7 @@ export class StreamTransport {
         this.#accept(socket, { protocol, localAddress: address, localPort });
       },
       onError: (error) => {
-        this.#context.log.write('warn', { err: error, address }, 'accepting SIP connections failed');
+        this.#context.log.write('warn', { err: error, address }, 'failed to accept a SIP connection');
       },
     });
     this.#listeners.push(listener);
@@ -138,7 +138,7 @@ export class StreamTransport {
 
   #dial(flow: SipFlow): StreamConnection {
     const { protocol, localAddress, remoteAddress: host, remotePort: port, serverName } = flow;
-    if (isIP(host) === 0) throw new Error(`${host} is no address`);
+    if (isIP(host) === 0) throw new Error(`${host} is not an IP address`);
     const where = { host, port, localAddress };
     this.#openedByUs += 1;
     try {

@@ -36,7 +36,7 @@ export class TlsAcceptor {
     });
     this.#server.on('tlsClientError', (error) => {
       context.meter.refused('handshakeFailed');
-      context.log.write('debug', { err: error }, 'TLS handshake for SIP failed');
+      context.log.write('debug', { err: error }, 'SIP TLS handshake failed');
     });
   }
 

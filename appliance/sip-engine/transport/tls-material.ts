@@ -15,10 +15,10 @@ function badCertificate(reason: string, cause?: unknown): Error {
 
 /** @throws SIP_BAD_CERTIFICATE if the material is invalid or missing. */
 export function checkTlsMaterial(material: TlsMaterial | undefined): TlsMaterial {
-  if (material === undefined) throw badCertificate('none is given');
+  if (material === undefined) throw badCertificate('no certificate is configured');
   const { key, cert, ca, ticketKeys } = material;
   if (ticketKeys !== undefined && ticketKeys.length !== TICKET_KEYS_BYTES)
-    throw badCertificate(`the ticket keys have ${String(ticketKeys.length)} bytes instead of 48`);
+    throw badCertificate(`the ticket keys must be 48 bytes, got ${String(ticketKeys.length)}`);
   try {
     createSecureContext({ key, cert, ...(ca === undefined ? {} : { ca }) });
   } catch (error) {

@@ -45,7 +45,7 @@ export function reportNotSent(
     sender.onSendError(error);
   } catch (failure) {
     meter.handlerFailed();
-    log.write('error', { err: failure }, 'handler of a message that was not sent failed');
+    log.write('error', { err: failure }, 'send error handler failed');
   }
 }
 

@@ -227,7 +227,7 @@ export class TransportLayer implements Wire<SipFlow> {
       handler();
     } catch (error) {
       this.#context.meter.handlerFailed();
-      this.#context.log.write('error', { err: error }, 'handler of the SIP transports failed');
+      this.#context.log.write('error', { err: error }, 'SIP transport handler failed');
     }
   }
 }

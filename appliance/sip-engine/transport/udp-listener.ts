@@ -8,7 +8,7 @@ const BUFFER_BYTES = 4 * 1024 * 1024;
 /** Accepts only IP addresses. Node's default lookup would send a name from the network to the DNS server. */
 const takeLiterally: NonNullable<SocketOptions['lookup']> = (host, _options, callback) => {
   const family = isIP(host);
-  callback(family === 0 ? new Error(`${host} is no address`) : null, host, family);
+  callback(family === 0 ? new Error(`${host} is not an IP address`) : null, host, family);
 };
 
 export interface UdpListenerOptions {

@@ -31,7 +31,7 @@ export class UdpTransport {
         this.#receive(listener, bytes, remote);
       },
       onError: (error) => {
-        this.#context.log.write('warn', { err: error, address }, 'receiving from a SIP socket failed');
+        this.#context.log.write('warn', { err: error, address }, 'failed to receive from a SIP socket');
       },
     });
     this.#listeners.set(keyOf(address, listener.port), listener);

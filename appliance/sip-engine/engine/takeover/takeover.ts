@@ -89,7 +89,7 @@ export class Takeover {
     this.#sender = new PacedSender({
       clock,
       onError: (err) => {
-        log.error({ err }, 'something could not be sent after a takeover');
+        log.error({ err }, 'failed to send a message after a takeover');
       },
     });
   }
@@ -108,7 +108,7 @@ export class Takeover {
       } catch (err) {
         const shouldRetry = isOperatingError(err) && err.retryable && identities.holdsAddressId(addressId);
         if (!shouldRetry) throw err;
-        if (!isLogged) log.warn({ err, addressId }, 'what was there before cannot be read yet');
+        if (!isLogged) log.warn({ err, addressId }, 'cannot read the saved call state yet; retrying');
         await clock.sleep(RETRY_MS);
       }
     }
@@ -234,7 +234,7 @@ export class Takeover {
     } catch (err) {
       this.#options.context.log.warn(
         { err, addressId },
-        'what an engine before this one has left stays there',
+        'cannot read leftover records of a previous engine; they remain until the next takeover',
       );
       return [];
     }
@@ -268,7 +268,7 @@ export class Takeover {
       if (kind === 't/') return this.#importInvite(JSON.parse(record) as InviteSnapshot, successes);
       return this.#importBinding(JSON.parse(record) as BindingSnapshot);
     } catch (error) {
-      this.#options.context.log.warn({ err: error }, 'a record of the partner cannot be read');
+      this.#options.context.log.warn({ err: error }, 'skipping an unreadable replicated record');
       return 'refused';
     }
   }

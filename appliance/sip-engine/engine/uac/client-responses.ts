@@ -187,7 +187,7 @@ export class ClientResponses {
     const { clock, settings, router } = this.#context;
     const owner = router.findTransactionOwner(request.id);
     const sent = request.message;
-    if (sent === undefined) throw new Error('a request without its message');
+    if (sent === undefined) throw new Error('the client request has no SIP message');
     const dialog = makeUacDialog({
       request: sent,
       response,

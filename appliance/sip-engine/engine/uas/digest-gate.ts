@@ -40,16 +40,16 @@ function findSecretsProblem(value: unknown): string | undefined {
   if (hashes.length === 0) return 'has no hashes';
   for (const [name, hex] of hashes) {
     const digits = Object.hasOwn(HASH_DIGITS, name) ? HASH_DIGITS[name] : undefined;
-    if (digits === undefined) return `has "${name}", where only sha256 and md5 are known`;
+    if (digits === undefined) return `has the unsupported hash "${name}"; use sha256 or md5`;
     const isHash = typeof hex === 'string' && hex.length === digits && /^[0-9a-f]*$/.test(hex);
-    if (!isHash) return `needs ${String(digits)} digits 0-9 and a-f for ${name}`;
+    if (!isHash) return `needs ${String(digits)} lower-case hexadecimal digits for ${name}`;
   }
   return undefined;
 }
 
 /** Hides the JSON parser's message, which quotes the file and therefore its secrets. */
 function reasonOf(error: unknown): string {
-  return error instanceof SyntaxError ? 'it is no JSON' : (error as Error).message;
+  return error instanceof SyntaxError ? 'the file is not valid JSON' : (error as Error).message;
 }
 
 /** @throws SIP_BAD_CREDENTIALS */
@@ -57,7 +57,7 @@ function readCredentials(file: string): Credentials {
   try {
     const read: unknown = JSON.parse(readFileSync(file, 'utf8'));
     if (typeof read !== 'object' || read === null || Array.isArray(read))
-      throw new TypeError('it is no object of users');
+      throw new TypeError('the file must contain a JSON object keyed by user name');
     const users = new Map<string, DigestSecrets>();
     for (const [user, secrets] of Object.entries(read as Record<string, unknown>)) {
       const problem = findSecretsProblem(secrets);

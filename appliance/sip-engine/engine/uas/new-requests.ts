@@ -351,7 +351,7 @@ export class NewRequests {
     if (plan === undefined) return;
     this.#relayed += 1;
     const targets = plan.destinations.length;
-    this.#log.write('warn', { targets }, 'no application serves the call: it goes on without one');
+    this.#log.write('warn', { targets }, 'no application handled the call; using the fallback route');
     this.#onProxy?.(request, plan);
   }
 }

@@ -73,7 +73,7 @@ class ExternalRouting {
       const application = await this.#control.connectTo(host, port, isTls ? { tls: {} } : {});
       return { kind: 'application', application };
     } catch (error) {
-      this.#log.debug({ err: error }, 'an application could not be called');
+      this.#log.debug({ err: error }, 'failed to connect to an application');
       return refusal(480);
     }
   }

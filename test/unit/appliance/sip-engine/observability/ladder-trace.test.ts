@@ -111,7 +111,7 @@ spec('ladder-trace', (it) => {
       [3, 4, 5].map((number) => `OPTIONS sip:${String(number)}@h SIP/2.0`),
     );
     assert.is(trace.read(id)?.dropped, 2);
-    assert.match(trace.read(id)?.text ?? '', /^\(2 older messages are not kept\)\n/);
+    assert.match(trace.read(id)?.text ?? '', /^\(2 older messages were discarded\)\n/);
   });
 
   it('discards a trace when its TTL expires', async () => {
@@ -139,7 +139,7 @@ spec('ladder-trace', (it) => {
       assert.throws(() => trace.start(order), RangeError);
     assert.is(clock.pendingTimers, 0);
     for (let count = 0; count < 8; count += 1) trace.start();
-    assert.throws(() => trace.start(), /8 traces run already/);
+    assert.throws(() => trace.start(), /8 traces are already running/);
   });
 
   it('truncates long lines and removes terminal control characters', () => {
@@ -167,7 +167,7 @@ spec('ladder-trace', (it) => {
   it('draws a call through the engine as a ladder', async () => {
     const { clock, trace } = bench();
     const id = trace.start();
-    assert.is(trace.read(id)?.text, 'no message yet\n');
+    assert.is(trace.read(id)?.text, 'no messages yet\n');
     const step = async (direction: 'in' | 'out', flow: SipFlow, bytes: Buffer): Promise<void> => {
       trace.note(direction, flow, bytes, 'c1');
       await clock.advance(10);

@@ -94,7 +94,7 @@ const STREAMS: Readonly<Record<string, readonly [text: string, expected: Partial
     '!m sip:a SIP/2.0\r\nl: 0\r\n\r\n',
     { messages: ['!m sip:a SIP/2.0\r\nl: 0\r\n\r\n'] },
   ],
-  'something else than SIP': ['\x16\x03\x01\x02\x00', { messages: [], fault: 'this is no SIP' }],
+  'something else than SIP': ['\x16\x03\x01\x02\x00', { messages: [], fault: 'not a SIP message' }],
   'a message that has not ended': [message('a', 'body').slice(0, -1), { messages: [], isPartial: true }],
 };
 

@@ -145,11 +145,11 @@ spec('SIP over TLS', (it) => {
   it('fails to open with a missing or invalid certificate, or ticket keys of the wrong length', async (t) => {
     for (const [material, said] of [
       [{ key: 'none', cert: 'none' }, /SIP over TLS cannot use its certificate/],
-      [{ ...PAIR, ticketKeys: Buffer.alloc(47) }, /47 bytes instead of 48/],
+      [{ ...PAIR, ticketKeys: Buffer.alloc(47) }, /must be 48 bytes, got 47/],
     ] as const) {
       await assertRejects(tls(t, material), said);
     }
-    await assertRejects(bench(t, 'tls'), /none is given/);
+    await assertRejects(bench(t, 'tls'), /no certificate is configured/);
   });
 
   for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {

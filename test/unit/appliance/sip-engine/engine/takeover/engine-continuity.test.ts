@@ -546,7 +546,7 @@ spec('moving a dialog to the other service address', (it) => {
     const record = read(all);
     for (const [fields, text, problem] of [
       ['take|c', record, /no service address c/],
-      ['take|b', '{"v":1}', /not a snapshot of a dialog/],
+      ['take|b', '{"v":1}', /invalid dialog snapshot/],
       ['take|b', 'rubbish', /JSON/],
       ['read|nothing', '', /unable to find dialog/],
     ] as const) {
