@@ -152,7 +152,7 @@ export class CallLab {
     params: Readonly<Record<string, unknown>> = {},
   ): Promise<T> {
     // Bypasses the contract, so that tests can send invalid requests and read diagnostic fields.
-    return (await this.#box.requestCallControl(node, method as never, params as never)) as T;
+    return this.#box.requestCallControl(node, method as never, params as never);
   }
 
   /** Resets the lab for the next test: hangs up all calls, sets the phones to ring and makes logged-in agents ready. */
