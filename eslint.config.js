@@ -52,7 +52,15 @@ const ONLY = {
 };
 
 export default tseslint.config(
-  { ignores: ['dist/**', 'node_modules/**', 'artefacts/**', 'test/unit/firmware-config/golden/**'] },
+  {
+    ignores: [
+      'dist/**',
+      'node_modules/**',
+      'artefacts/**',
+      'test/unit/firmware-config/golden/**',
+      'appliance/sip-engine/config/precompiled-check.ts',
+    ],
+  },
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
   js.configs.recommended,
   {

@@ -3,7 +3,7 @@ import { defineErrors } from '../../cluster/base/errors.js';
 
 export const sipErrors = defineErrors({
   SIP_CONFIG_INVALID: {
-    message: 'the engine was not started: {count} problem(s) with its options:\n{list}',
+    message: 'the SIP engine did not start: {count} configuration problem(s):\n{list}',
     action: 'Correct the listed options. Each line gives the fix, and --help lists all options.',
     retryable: false,
   },

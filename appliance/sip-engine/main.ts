@@ -14,7 +14,7 @@ import { openServiceNotify } from '../../cluster/base/service-notify.js';
 import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
 import { RedisOwnershipRecords } from '../../cluster/live-state/redis-ownership-records.js';
 import type { ContinuityConfig, EngineConfig } from './config/engine-config.js';
-import { ENGINE_HELP, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
+import { engineHelp, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
 import { RunningEngine, type EngineParts } from './running-engine.js';
 
 /** One hour: the longest that a drain waits for calls to end. */
@@ -59,7 +59,7 @@ async function openOwnership(
 async function main(): Promise<void> {
   const argv = process.argv.slice(2);
   if (wantsHelp(argv)) {
-    process.stdout.write(ENGINE_HELP);
+    process.stdout.write(engineHelp());
     return;
   }
   const config = parseEngineArguments(argv, process.env, (path) => readFileSync(path, 'utf8'));
@@ -82,7 +82,7 @@ async function main(): Promise<void> {
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   const [sip, control] = [running.sipHostPorts.join(','), running.controlHostPorts.join(',')];
   process.stdout.write(`sip-engine ready control=${control} sip=${sip}\n`);
-  notify.ready(`serves ${sip}`);
+  notify.ready(`listening on ${sip}`);
   notify.startWatchdog(() => Promise.resolve(true));
 
   const end = async (): Promise<void> => {
@@ -92,8 +92,8 @@ async function main(): Promise<void> {
     process.exit(0);
   };
   const drain = async (): Promise<void> => {
-    log.info('no new calls, waiting for those that exist');
-    notify.status('takes no new calls and waits for those that exist');
+    log.info('draining: rejecting new calls and waiting for active calls to end');
+    notify.status('draining: waiting for active calls to end');
     const untilMs = clock.monotonicMs() + DRAIN_TIMEOUT_MS;
     await running.engine.drain(() => clock.monotonicMs() >= untilMs);
     await end();
@@ -106,9 +106,9 @@ async function main(): Promise<void> {
   const reload = (what: string, read: () => void): void => {
     try {
       read();
-      log.info({ what }, 'read again');
+      log.info({ what }, 'reloaded');
     } catch (error) {
-      log.error({ err: error, what }, 'cannot be used, the old one stays');
+      log.error({ err: error, what }, 'reload failed; keeping the previous version');
     }
   };
   process.on('SIGHUP', () => {

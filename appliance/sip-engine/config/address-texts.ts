@@ -8,7 +8,7 @@ import { SipSyntaxError } from '../message/sip-syntax-error.js';
 import { parseSipUri, type SipUri } from '../message/sip-uri.js';
 import { ValueScanner } from '../message/value-scanner.js';
 import type { SipProtocol } from '../transport/sip-flow.js';
-import type { HostPort } from './engine-config.js';
+import type { HostPort, ServiceAddress } from './engine-config.js';
 
 export const SIP_PROTOCOLS = ['udp', 'tcp', 'tls'] as const satisfies readonly SipProtocol[];
 
@@ -33,12 +33,38 @@ export function findHostPort(text: string): HostPort | undefined {
 }
 
 /** Splits `protocol:rest`. Returns undefined if the protocol is not in `protocols`. */
-export function splitProtocol<P extends string>(
+function splitProtocol<P extends string>(
   text: string,
   protocols: readonly P[],
 ): { readonly protocol: P; readonly rest: string } | undefined {
   const protocol = protocols.find((one) => text.startsWith(`${one}:`));
   return protocol === undefined ? undefined : { protocol, rest: text.slice(protocol.length + 1) };
+}
+
+export interface ApplicationEndpoint extends HostPort {
+  readonly isTls: boolean;
+}
+
+/** Parses `host:port`, `tcp:host:port` or `tls:host:port`. Returns undefined for anything else. */
+export function findControl(text: string): ApplicationEndpoint | undefined {
+  const parts = splitProtocol(text, ['tcp', 'tls']);
+  const at = findHostPort(parts?.rest ?? text);
+  return at && { ...at, isTls: parts?.protocol === 'tls' };
+}
+
+/**
+ * Parses `tcp:host:port` or `tls:host:port`, with or without `//`: the address of an application that accepts outbound
+ * connections.
+ */
+export function findDirectApplication(url: string): ApplicationEndpoint | undefined {
+  const [, scheme, rest = ''] = /^(tcp:|tls:)(?:\/\/)?(.*?)\/?$/.exec(url) ?? [];
+  return scheme === undefined ? undefined : findControl(scheme + rest);
+}
+
+/** Splits `ID=ADDRESS`. The ID is empty if there is no `=`. */
+export function splitServiceAddress(text: string): ServiceAddress {
+  const equals = text.indexOf('=');
+  return { id: text.slice(0, Math.max(0, equals)), address: text.slice(equals + 1) };
 }
 
 export interface ListenText {

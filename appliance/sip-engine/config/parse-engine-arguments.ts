@@ -1,29 +1,22 @@
 /**
- * Builds a frozen `EngineConfig` from the command line, file and secret, or throws one error that lists every problem.
- * Pure: file access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
+ * Builds a frozen `EngineConfig` from the command line, file and secret, or throws one error that lists the problems.
+ * File access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
  */
 import { describeErrorChain } from '../../../cluster/base/errors.js';
-import { mergeConfigs, type CommandDraft } from './command-draft.js';
 import { ConfigProblems } from './config-problems.js';
-import { isDocument, readSection, showValue, type ConfigDocument } from './config-section.js';
 import type { EngineConfig } from './engine-config.js';
 import { parseCommandLine } from './parse-command-line.js';
-import { readEngineConfig } from './read-engine-config.js';
+import { resolveConfig, type ValidConfig } from './resolve-config.js';
+import { isObject, showValue, validateConfig, type JsonObject } from './validate-config.js';
 
-export { ENGINE_HELP } from './command-options.js';
-
-const SECRET_VARIABLE = 'WARDLINE_SIP_SECRET';
-/**
- * Same port as drachtio-server, but on loopback. drachtio-server accepts connections from the whole network by default.
- */
-const CONTROL_DEFAULTS = { address: '127.0.0.1', port: 9022 } as const;
+export { engineHelp } from './parse-command-line.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** @throws The system error if the file cannot be read. */
 export type ReadFile = (path: string) => string;
 
-/** Checks for `--help`. If it is present, the caller prints `ENGINE_HELP` and exits with 0. */
+/** Checks for `--help`. If it is present, the caller prints `engineHelp()` and exits with 0. */
 export function wantsHelp(argv: readonly string[]): boolean {
   return argv.includes('--help');
 }
@@ -32,76 +25,59 @@ export function wantsHelp(argv: readonly string[]): boolean {
 function readNamedFile(
   problems: ConfigProblems,
   field: string,
-  path: string,
+  path: unknown,
   read: ReadFile,
 ): string | undefined {
   try {
-    return read(path);
+    if (typeof path === 'string') return read(path);
+    problems.add(field, `${showValue(path)} is not valid`, 'Write the path of a file.');
   } catch (error) {
-    problems.add(
-      field,
-      `${showValue(path)} cannot be read: ${describeErrorChain(error)}`,
-      'Name a file that is there.',
-    );
-    return undefined;
+    const problem = `${showValue(path)} cannot be read: ${describeErrorChain(error)}`;
+    problems.add(field, problem, 'Check the path and the permissions.');
   }
+  return undefined;
 }
 
 /** Omits the JSON.parse error message: newer Node versions quote the input, which may contain the secret. */
-function readConfigFile(problems: ConfigProblems, path: string, read: ReadFile): ConfigDocument | undefined {
+function readConfigFile(problems: ConfigProblems, path: string, read: ReadFile): JsonObject | undefined {
   const text = readNamedFile(problems, '--config', path, read);
   if (text === undefined) return undefined;
   try {
-    const document: unknown = JSON.parse(text);
-    if (isDocument(document)) return document;
+    const parsed: unknown = JSON.parse(text);
+    if (isObject(parsed)) return parsed;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
-  problems.add(
-    '--config',
-    `${showValue(path)} is no JSON object`,
-    'Correct the file; comments and commas at the end are not JSON.',
-  );
+  const fix = 'Correct the file; JSON allows neither comments nor trailing commas.';
+  problems.add('--config', `${showValue(path)} does not contain a JSON object`, fix);
   return undefined;
 }
 
 interface SecretSource {
-  readonly secret?: unknown;
+  readonly secret: unknown;
   readonly file?: unknown;
-  /** Name of the option or field that holds the path, for error messages. */
+  /** Name of the option or field, for error messages. */
   readonly name: string;
 }
 
-function secretSources(draft: CommandDraft, environment: Environment, file: ConfigDocument): SecretSource[] {
-  return [
-    { secret: draft.document['secret'], file: draft.secretFile, name: '--secret-file' },
-    // A systemd unit file unsets the secret by leaving the variable empty.
-    {
-      secret: environment[SECRET_VARIABLE] === '' ? undefined : environment[SECRET_VARIABLE],
-      name: SECRET_VARIABLE,
-    },
-    { secret: file['secret'], file: file['secretFile'], name: 'secretFile' },
-  ];
-}
-
-/** Returns the secret from the first source that has one: command line, environment, then file. */
+/** Returns the secret from the first source that has one. */
 function findSecret(problems: ConfigProblems, sources: readonly SecretSource[], read: ReadFile): unknown {
   const source = sources.find(({ secret, file }) => (secret ?? file ?? undefined) !== undefined);
-  if (source === undefined) return undefined;
-  const { secret, file, name } = source;
-  if (file === undefined || file === null) {
-    // Unlike other values, this one is not printed: a number may still be the secret.
-    if (typeof secret !== 'string') problems.add('secret', 'it is no text', 'Write it in quotes.');
-    return typeof secret === 'string' ? secret : undefined;
+  if (source?.file === undefined || source.file === null) return source?.secret;
+  if (source.secret !== undefined && source.secret !== null)
+    problems.add(source.name, 'a secret is also given directly', 'Use only one of the two.');
+  // Editors add a trailing newline. The placeholder keeps an unreadable file from being reported twice.
+  return readNamedFile(problems, source.name, source.file, read)?.trim() ?? 'unreadable';
+}
+
+/** Merges the command line over the file. Objects are merged recursively; lists are replaced. */
+function merge(file: JsonObject, command: JsonObject): JsonObject {
+  const merged = { ...file };
+  for (const [name, value] of Object.entries(command)) {
+    const before = merged[name];
+    merged[name] = isObject(before) && isObject(value) ? merge(before, value) : value;
   }
-  if (secret !== undefined && secret !== null)
-    problems.add(name, 'there is a secret besides', 'Give one of the two.');
-  if (typeof file !== 'string') {
-    problems.add(name, `${showValue(file)} is no path`, 'Write the path of the file with the secret.');
-    return undefined;
-  }
-  // Strip the trailing newline that editors add.
-  return readNamedFile(problems, name, file, read)?.trim();
+  return merged;
 }
 
 function freezeDeep<T>(value: T): T {
@@ -113,7 +89,7 @@ function freezeDeep<T>(value: T): T {
 }
 
 /**
- * Parses and validates the engine's configuration.
+ * Parses and validates the engine's configuration. Conflicts between fields are checked once every field is valid.
  * @param argv Arguments without the Node executable and script name.
  * @throws SIP_CONFIG_INVALID with one line per problem.
  */
@@ -123,21 +99,21 @@ export function parseEngineArguments(
   readFile: ReadFile,
 ): EngineConfig {
   const problems = new ConfigProblems();
-  const draft = parseCommandLine(argv, problems);
-  const command = draft.end(CONTROL_DEFAULTS);
-  const file = draft.configFile === undefined ? {} : readConfigFile(problems, draft.configFile, readFile);
+  const command = parseCommandLine(argv, problems);
+  const file = command.configFile === undefined ? {} : readConfigFile(problems, command.configFile, readFile);
   // Stop here: fields that appear to be missing may be in the unreadable file.
   if (file === undefined) throw problems.toError();
-  const before = problems.count;
-  const secret = findSecret(problems, secretSources(draft, environment, file), readFile);
-  const isSecretBroken = problems.count > before && secret === undefined;
-  const document = { ...mergeConfigs(file, command), secret: isSecretBroken ? 'unread' : secret };
-  problems.useOrigins(draft.origins);
-  const config = readSection(problems, '', document, (section) => {
-    // Already read above; this only marks the field as known.
-    section.value('secretFile');
-    return readEngineConfig(section);
-  });
+  const { secretFile, ...fileFields } = file;
+  const variable = environment['WARDLINE_SIP_SECRET'];
+  const sources = [
+    { secret: command.fields['secret'], file: command.secretFile, name: '--secret-file' },
+    // A systemd unit file unsets the secret by leaving the variable empty.
+    { secret: variable === '' ? undefined : variable, name: 'WARDLINE_SIP_SECRET' },
+    { secret: file['secret'], file: secretFile, name: 'secretFile' },
+  ];
+  const secret = findSecret(problems, sources, readFile);
+  const valid = validateConfig({ ...merge(fileFields, command.fields), secret }, problems);
+  const config = problems.count === 0 ? resolveConfig(valid as ValidConfig, problems) : undefined;
   if (config === undefined || problems.count > 0) throw problems.toError();
   return freezeDeep(config);
 }

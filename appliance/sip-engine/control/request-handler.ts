@@ -7,7 +7,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import { findDirectApplication } from '../config/config-fields.js';
+import { findDirectApplication } from '../config/address-texts.js';
 import type { RequestHandlerConfig } from '../config/engine-config.js';
 import type { SipMessage } from '../message/sip-message.js';
 import { queryHttp } from './http-query.js';

@@ -3,11 +3,12 @@ import { join } from 'node:path';
 import { isOperatingError } from '../../../../../cluster/base/errors.js';
 import type { EngineConfig } from '../../../../../appliance/sip-engine/config/engine-config.js';
 import {
-  ENGINE_HELP,
+  engineHelp,
   parseEngineArguments,
   wantsHelp,
 } from '../../../../../appliance/sip-engine/config/parse-engine-arguments.js';
 import { projectRoot } from '../../../../support/project-files.js';
+import { PRECOMPILED_FILE, precompileConfigSchema } from '../../../../support/sip/precompile-config.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const LEAST = ['--secret', 'S', '--listen', 'udp:127.0.0.1:5060'];
@@ -76,6 +77,17 @@ spec('engine configuration: defaults and files', (it) => {
       log: { level: 'info' },
       pendingInviteMs: 2000,
     });
+  });
+
+  it('has a precompiled check that matches the schema', () => {
+    assert.ok(
+      readFileSync(PRECOMPILED_FILE, 'utf8') === precompileConfigSchema(),
+      'The schema or typebox has changed. Run node dist/test/support/sip/precompile-config-main.js.',
+    );
+  });
+
+  it('reports more problems than the default limit of typebox', () => {
+    assert.is(fileProblems({ peers: Array.from({ length: 20 }, () => 5) }).length, 20);
   });
 
   it('is deeply frozen', () => {
@@ -152,31 +164,31 @@ spec('engine configuration: defaults and files', (it) => {
     );
     assertProblems(
       problems,
-      /^--lissten: there is no such option\. Did you mean --listen\?$/,
-      /^timers\.t2Ms: "4" will not do\. Write a whole number from 1 to 2147483647 \(milliseconds\)\.$/,
-      /^timers\.t1: there is no such field\. Did you mean t1Ms\?$/,
-      /^--mtu: "big" will not do\. /,
-      /^natDetection: "yes" is neither true nor false/,
-      /^sessionTimers\.minSe: 10 will not do\. Write a whole number from 90/,
-      /^mtuu: there is no such field\. Did you mean mtu\?$/,
+      /^--lissten: unknown option\. Did you mean --listen\?$/,
+      /^timers\.t2Ms: "4" is not valid\. Write an integer from 1 to 2147483647 \(milliseconds\)\.$/,
+      /^timers\.t1: unknown field\. Remove it, or use one of t1Ms, /,
+      /^--mtu: "big" is not valid\. /,
+      /^natDetection: "yes" is not valid\. Write true or false/,
+      /^sessionTimers\.minSe: 10 is not valid\. Write an integer from 90/,
+      /^mtuu: unknown field\. Remove it, or use one of .* mtu, /,
     );
   });
 
   it('rejects values of the wrong type at any depth', () => {
     assertProblems(
       fileProblems({ limits: [], requestHandlers: {}, digest: 5, log: { level: 'loud' }, control: [5] }),
-      /^control\[0\]: 5 is no object/,
-      /^limits: a list is no object/,
-      /^digest: 5 is no object/,
-      /^requestHandlers: an object is no list/,
-      /^log\.level: "loud" is not known\. Write one of debug, /,
+      /^control\[0\]: 5 is not valid\. Write HOST:PORT/,
+      /^limits: a list is not valid\. Write an object/,
+      /^digest: 5 is not valid\. Write an object/,
+      /^requestHandlers: an object is not valid\. Write a list/,
+      /^log\.level: "loud" is not valid\. Write one of debug, /,
     );
     assertProblems(
       fileProblems({ limits: { trustedSources: ['10.0.0.0/33', 5] }, userAgent: 'a\r\nB: c', server: '' }),
-      /^limits\.trustedSources\[0\]: it is neither an address nor a network/,
-      /^limits\.trustedSources\[1\]: 5 is no text/,
-      /^userAgent: it has a character/,
-      /^server: "" is no text/,
+      /^limits\.trustedSources\[0\]: "10\.0\.0\.0\/33" is not valid\. Write an address or a network/,
+      /^limits\.trustedSources\[1\]: 5 is not valid\. Write an address or a network/,
+      /^userAgent: .* is not valid\. .* printable ASCII/,
+      /^server: "" is not valid\. Write a non-empty string/,
     );
   });
 
@@ -189,7 +201,7 @@ spec('engine configuration: defaults and files', (it) => {
     for (const c of ['{"secret":"S3CRET",}', '[]', '']) {
       const [problem, ...others] = problemsOf(() => parse(['--config', 'c'], { c }));
       assert.equal(others, []);
-      assert.match(problem ?? '', /^--config: "c" is no JSON object/);
+      assert.match(problem ?? '', /^--config: "c" does not contain a JSON object/);
       assert.not.match(problem ?? '', /S3CRET/);
     }
   });
@@ -197,7 +209,7 @@ spec('engine configuration: defaults and files', (it) => {
   it('does not treat Object.prototype members as fields or options', () => {
     const c = '{"__proto__": {"mtu": 5}, "constructor": 1, "toString": 2}';
     assert.is(problemsOf(() => parse([...LEAST, '--config', 'c'], { c })).length, 3);
-    assert.match(problemsOf(() => parse([...LEAST, '--toString']))[0] ?? '', /no such option/);
+    assert.match(problemsOf(() => parse([...LEAST, '--toString']))[0] ?? '', /unknown option/);
   });
 });
 
@@ -217,7 +229,7 @@ spec('control port secret', (it) => {
   });
 
   it('is rejected if missing or if the control protocol cannot carry it', () => {
-    const none = /there is none, and everybody could command the engine/;
+    const none = /^secret: is required\. .*--secret-file/;
     assertProblems(
       problemsOf(() => secretOf([])),
       none,
@@ -228,22 +240,22 @@ spec('control port secret', (it) => {
     );
     assertProblems(
       problemsOf(() => secretOf(['--secret', 'a|b'])),
-      /^--secret: it has a bar/,
+      /^--secret: the value is not valid\. .* without "\|"/,
     );
     assertProblems(
       problemsOf(() => secretOf(['--secret-file', 's'], { s: '\n' })),
-      /^secret: "" is no text/,
+      /^secret: the value is not valid\. Provide a non-empty string/,
     );
   });
 
   it('may be given only once', () => {
     assertProblems(
       problemsOf(() => secretOf(['--secret', 'a', '--secret-file', 's'], { s: 'b' })),
-      /^--secret-file: there is a secret besides/,
+      /^--secret-file: a secret is also given directly/,
     );
     assertProblems(
       problemsOf(() => secretOf(['--secret', 'a', '--secret', 'b'])),
-      /^--secret: it is given twice/,
+      /^--secret: is given more than once/,
     );
   });
 
@@ -263,6 +275,8 @@ spec('control port secret', (it) => {
     ].flat();
     assert.is(reported.length, 5, reported.join('\n'));
     assert.not.match(reported.join('\n'), /HIDDEN|471147/);
+    for (const argv of [['--secrte=HIDDEN'], ['--config', '--secret=HIDDEN'], ['--secret', 'S', '-HIDDEN']])
+      assert.match(problemsOf(() => secretOf(argv)).join(), /^(?!.*HIDDEN).+$/);
   });
 });
 
@@ -341,7 +355,7 @@ spec('listen addresses', (it) => {
 
   it('rejects invalid, unusable and duplicate listen addresses', () => {
     const reported = (...argv: readonly string[]): string[] => problemsOf(() => parseListens(...argv));
-    assertProblems(reported(), /^listen: there is none/);
+    assertProblems(reported(), /^listen: is required/);
     for (const wrong of [
       '5060',
       'udp:::1:5060',
@@ -350,28 +364,31 @@ spec('listen addresses', (it) => {
       'ws:127.0.0.1:80',
       'udp:*:',
     ])
-      assertProblems(reported('--listen', wrong), /^--listen: ".*" is no socket\. Write udp:ADDRESS:PORT/);
-    assertProblems(reported('--listen', 'udp:name.example:5060'), /^--listen: it is no numeric address/);
+      assertProblems(reported('--listen', wrong), /^--listen: ".*" is not valid\. Write udp:ADDRESS:PORT/);
+    assertProblems(
+      reported('--listen', 'udp:name.example:5060'),
+      /^--listen: "name\.example" is not valid\. Write a numeric address/,
+    );
     assertProblems(
       reported('--listen', 'udp:0.0.0.0:5060'),
-      /^--listen: 0\.0\.0\.0 is no address that can answer\. Write \*/,
+      /^--listen: "0\.0\.0\.0" is not valid\. Write .* or \*/,
     );
     assertProblems(
       reported('--listen', 'tls:127.0.0.1:5061'),
-      /^--listen: tls needs a key and a certificate/,
+      /^--listen: TLS requires a key and a certificate/,
     );
-    assertProblems(reported('--contact', 'sip:127.0.0.1;transport=wss'), /^--contact: .* is no socket/);
+    assertProblems(reported('--contact', 'sip:127.0.0.1;transport=wss'), /^--contact: .* is not valid/);
     assertProblems(
       reported('--listen', 'udp:[::1]:1', '--listen', 'udp:[0::1]:1'),
-      /^--listen: it is there already/,
+      /^--listen: duplicate socket/,
     );
     assertProblems(
       reported(...LEAST.slice(2), '--external-ip', 'x'),
-      /^--external-ip: it is no numeric address/,
+      /^--external-ip: "x" is not valid\. Write a numeric address/,
     );
     assertProblems(
       reported('--external-ip', '192.0.2.1', ...LEAST.slice(2)),
-      /^--external-ip: it has nothing to be about/,
+      /^--external-ip: does not follow a socket/,
     );
   });
 
@@ -389,8 +406,8 @@ spec('listen addresses', (it) => {
       `${'a'.repeat(17)}=::1`,
     ])
       assertProblems(reported(wrong), /^--service-address: .*Write ID=ADDRESS/);
-    assertProblems(reported('A=192.0.2.1', 'A=192.0.2.2'), /its id or its address/);
-    assertProblems(reported('A=::1', 'B=0::1'), /its id or its address/);
+    assertProblems(reported('A=192.0.2.1', 'A=192.0.2.2'), /duplicate ID or address/);
+    assertProblems(reported('A=::1', 'B=0::1'), /duplicate ID or address/);
   });
 });
 
@@ -421,12 +438,12 @@ spec('other command-line options', (it) => {
 
   it('rejects an option without a value, a flag with a value and a positional argument', () => {
     const reported = (...argv: readonly string[]): string[] => problemsOf(() => parse([...LEAST, ...argv]));
-    assertProblems(reported('--mtu'), /^--mtu: it needs a value\. Write --mtu BYTES\.$/);
-    assertProblems(reported('--mtu', '--no-cdrs'), /^--mtu: it needs a value/);
-    assertProblems(reported('--no-cdrs=true'), /^--no-cdrs: it takes no value/);
-    assertProblems(reported('start'), /^argument 5: it belongs to no option/);
-    assertProblems(reported('--daemon'), /^--daemon: there is no such option\. Leave it out\.$/);
-    assertProblems(reported('--http-method', 'POST'), /^--http-handler: it is missing/);
+    assertProblems(reported('--mtu'), /^--mtu: requires a value\. Write --mtu <BYTES>\.$/);
+    assertProblems(reported('--mtu', '--no-cdrs'), /^--mtu: requires a value/);
+    assertProblems(reported('--no-cdrs=true'), /^--no-cdrs: takes no value/);
+    assertProblems(reported('start'), /^argument 5: unexpected argument/);
+    assertProblems(reported('--foreground'), /^--foreground: unknown option\. Remove it\.$/);
+    assertProblems(reported('--http-method', 'POST'), /^--http-handler: is required/);
   });
 
   it('rejects contradictory or incomplete settings', () => {
@@ -436,31 +453,42 @@ spec('other command-line options', (it) => {
     ];
     assertProblems(
       fileProblems({ requestHandlers: twice }),
-      /^requestHandlers\[1\]\.method: INVITE has a handler/,
+      /^requestHandlers\[1\]\.method: duplicate method/,
     );
-    assertProblems(fileProblems({ continuity: { own: 'a:1' } }), /^continuity\.partner: it is missing/);
-    assertProblems(fileProblems({ continuity: { own: 'a:1', partner: 'a:1' } }), /it is the own store/);
+    assertProblems(fileProblems({ continuity: { own: 'a:1' } }), /^continuity\.partner: is required/);
+    assertProblems(
+      fileProblems({ continuity: { own: 'a:1', partner: 'a:1' } }),
+      /is the same as continuity\.own/,
+    );
     assertProblems(
       fileProblems({ digest: { realm: 'a"b', keyFile: 'k', algorithms: ['SHA'] } }),
-      /^digest\.algorithms\[0\]: it is no algorithm/,
-      /^digest\.realm: it has a quote/,
-      /^digest\.credentialsFile: it is missing/,
+      /^digest\.algorithms\[0\]: "SHA" is not valid\. Write one of SHA-256/,
+      /^digest\.realm: .* without quotes/,
+      /^digest\.credentialsFile: is required/,
     );
     const reported = fileProblems({ requestHandlers: [{ method: 'invite', url: 'ftp://u:HIDDEN@h/' }] });
-    assertProblems(reported, /\[0\]\.method: it is no SIP method/, /\[0\]\.url: it is no URL of a handler/);
+    assertProblems(
+      reported,
+      /\[0\]\.method: .* Write a SIP method/,
+      /\[0\]\.url: the value is not valid\. Write http:/,
+    );
     assert.not.match(reported.join(), /HIDDEN/);
   });
 
   it('lists each option on its own line in --help', () => {
     assert.ok(wantsHelp(['--secret', 'S', '--help']));
     assert.not.ok(wantsHelp(LEAST));
-    for (const line of ['--secret-file FILE', '--listen PROTOCOL:ADDRESS:PORT', '--disable-nat-detection'])
-      assert.ok(ENGINE_HELP.includes(`\n  ${line} `), line);
+    for (const line of [
+      '--secret-file <FILE>',
+      '--listen <PROTOCOL:ADDRESS:PORT>',
+      '--disable-nat-detection',
+    ])
+      assert.ok(engineHelp().includes(`\n  ${line} `), line);
   });
 
   it('documents every option and default in docs/integrator/sip-engine.md', () => {
     const document = readFileSync(join(projectRoot, 'docs/integrator/sip-engine.md'), 'utf8');
-    for (const [, option] of ENGINE_HELP.matchAll(/^ {2}(--[a-z-]+)/gm))
+    for (const [, option] of engineHelp().matchAll(/^ {2}(--[a-z-]+)/gm))
       assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not documented`);
     const { limits, timers } = parse(LEAST);
     for (const [name, value] of [...Object.entries(limits), ...Object.entries(timers)])
