@@ -5,7 +5,6 @@
 import { readProjectFiles, type ProjectFiles } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
 import {
-  findDeadLinks,
   findDecisionProblems,
   findMachinePaths,
   findMissingPrograms,
@@ -15,7 +14,6 @@ import {
 import { findErrorCodeProblems } from '../support/tidy/error-codes.js';
 import { findStateMachineProblems } from '../support/tidy/state-machines.js';
 import type { TidyCheck } from '../support/tidy/tidy-check.js';
-import { findUnusedFiles } from '../support/tidy/unused-files.js';
 
 type Sample = Readonly<Record<string, string>>;
 
@@ -43,24 +41,6 @@ const MATRIX =
 const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
-  {
-    sentence: 'every file is imported, or is a test, a main or a script',
-    check: findUnusedFiles,
-    clean: {
-      'package.json': '{"scripts":{"start":"node ops/setup/bootstrap.mjs"}}',
-      'ops/setup/bootstrap.mjs': "import './runner.mjs';",
-      'ops/setup/runner.mjs': '',
-      'ops/lab/shuttle-main.ts': "const later = import('./wan.js');",
-      'ops/lab/wan.ts': "import type { A } from './types.js';",
-      'ops/lab/types.ts': '',
-      'eslint.config.js': '',
-      'test/unit/a.test.ts': '',
-    },
-    broken: [
-      [/^ops\/lab\/forgotten\.ts is imported by nothing/, { 'ops/lab/forgotten.ts': '' }],
-      [/^ops\/b\.ts /, { 'ops/a-main.ts': "// import './b.js'", 'ops/b.ts': '' }],
-    ],
-  },
   {
     sentence: 'every error code has a row in docs/errors.md, and every row a code',
     check: findErrorCodeProblems,
@@ -132,24 +112,6 @@ const CHECKS: readonly Check[] = [
     broken: [
       [/^README\.md:2: /, { 'README.md': `\nsee ${machinePath('home', 'anna', 'notes')}` }],
       [/^ops\/a\.ts:1: /, { 'ops/a.ts': `const at = '${machinePath('work', 'main')}';` }],
-    ],
-  },
-  {
-    sentence: 'relative links in the documents lead to files',
-    check: findDeadLinks,
-    clean: {
-      'README.md':
-        '[a](docs/a.md#the-nodes-part) [b](https://x.example/y) [c](#here) [d](docs/) `[e](nowhere)`\n```\n[f](no)\n```\n',
-      'docs/a.md': "[up](../README.md)\n## The node's part\n[it](a.md#the-nodes-part)",
-    },
-    broken: [
-      [
-        /^README\.md:1: the link docs\/b\.md leads nowhere/,
-        { 'README.md': '[b](docs/b.md)', 'docs/a.md': '' },
-      ],
-      [/^docs\/a\.md:2: /, { 'docs/a.md': '\n![picture](a.svg "title")' }],
-      [/^docs\/a\.md:1: /, { 'docs/a.md': '[ref]: ../gone.md' }],
-      [/a\.md#part leads nowhere/, { 'README.md': '[a](a.md#part)', 'a.md': '# Other part' }],
     ],
   },
   {

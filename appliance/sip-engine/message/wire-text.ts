@@ -20,11 +20,6 @@ export function fromWireText(wire: string): string {
   return hasBeyond(wire, 0x7f) ? Buffer.from(wire, 'latin1').toString('utf8') : wire;
 }
 
-/** Returns false if a character does not fit in a byte, which means that a `toWireText` call is missing. */
-export function isWireText(text: string): boolean {
-  return !hasBeyond(text, 0xff);
-}
-
 /**
  * Returns an independent copy. V8 keeps a whole string alive for any slice of it, so a 20-byte tag in a dialog would
  * retain its header line. Use it for anything that outlives the message.

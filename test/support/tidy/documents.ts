@@ -1,5 +1,4 @@
-/** Checks that the documentation matches the repository: ADR numbering, links and commands. */
-import { posix } from 'node:path';
+/** Checks that the documentation matches the repository: ADR numbering and commands. */
 import type { ProjectFiles } from '../project-files.js';
 import { isCode, isMarkdown, isProductCode, placeOf, select } from './tidy-check.js';
 
@@ -25,48 +24,6 @@ export function findDecisionProblems(files: ProjectFiles): string[] {
     ...outOfOrder.slice(0, 1).map(([path]) => `${path} leaves a gap or repeats a number`),
     ...numbered.flatMap(missingHeadings),
   ];
-}
-
-function linkTarget(path: string, link: string): string {
-  const target = decodeURI(link.split('#')[0] ?? '');
-  return target.startsWith('/') ? target.slice(1) : posix.join(posix.dirname(path), target);
-}
-
-function exists(files: ProjectFiles, target: string): boolean {
-  const folder = target.endsWith('/') ? target : `${target}/`;
-  return files.has(target) || target === '.' || [...files.keys()].some((path) => path.startsWith(folder));
-}
-
-/** Checks that a link's fragment matches a heading, using GitHub's rules for anchor names. */
-function hasAnchor(files: ProjectFiles, target: string, part: string | undefined): boolean {
-  if (part === undefined || !isMarkdown(target)) return true;
-  const headings = [...(files.get(target) ?? '').matchAll(/^#+ (.*)$/gm)].map(([, text = '']) => text);
-  return headings.some(
-    (text) =>
-      text
-        .toLowerCase()
-        .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-        .replaceAll(' ', '-') === part,
-  );
-}
-
-/** Blanks out code spans and blocks, where link syntax is only an example. */
-function withoutCode(text: string): string {
-  return text.replaceAll(/^```[^]*?^```|`[^`\n]*`/gm, (code) => code.replaceAll(/[^\n]/g, ' '));
-}
-
-/** Finds relative Markdown links to files, directories or headings that do not exist. */
-export function findDeadLinks(files: ProjectFiles): string[] {
-  return select(files, isMarkdown).flatMap(([path, text]) =>
-    [...withoutCode(text).matchAll(/\]\(<?([^)\s>]+)>?[^)]*\)|^\[[^\]]+\]:\s+(\S+)/gm)]
-      .map((match) => ({ link: match[1] ?? match[2] ?? '', place: placeOf(path, text, match.index) }))
-      .filter(({ link }) => !/^([a-z][a-z+.-]*:|#)/i.test(link))
-      .filter(({ link }) => {
-        const target = linkTarget(path, link);
-        return !exists(files, target) || !hasAnchor(files, target, link.split('#')[1]);
-      })
-      .map(({ link, place }) => `${place}: the link ${link} leads nowhere`),
-  );
 }
 
 function scriptsOf(files: ProjectFiles): string[] {

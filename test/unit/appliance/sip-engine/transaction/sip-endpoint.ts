@@ -199,12 +199,3 @@ export function respond(
   const message = response(to, status, changes);
   return server.respond(status, bytesOf(message));
 }
-
-/** Connects two endpoints with a one-way delay of `delayMs`. */
-export function join(one: SipEndpoint, other: SipEndpoint, delayMs = 10): void {
-  const carry = (to: SipEndpoint) => (message: TestMessage, flow: TestFlow) => {
-    one.clock.schedule(delayMs, () => void to.receive(message, flow));
-  };
-  one.onSend = carry(other);
-  other.onSend = carry(one);
-}
