@@ -149,6 +149,7 @@ export function keepalivedProbe(files: { readonly pid: string; readonly verdict:
       const refusal = existsSync(files.verdict) ? readFileSync(files.verdict, 'utf8') : '';
       if (refusal !== '') return Promise.resolve({ state: 'down', detail: refusal });
       const pid = readFileSync(files.pid, 'utf8').trim();
+      if (!/^\d+$/.test(pid)) return Promise.resolve({ state: 'down', detail: GONE });
       return Promise.resolve(
         existsSync(`/proc/${pid}`) ? { state: 'up', detail: 'running' } : { state: 'down', detail: GONE },
       );

@@ -4,6 +4,7 @@
  */
 import { invalidConfig, type Problem } from '../validate/problems.js';
 import type { Telephony, TelephonySeat } from '../schema/telephony.js';
+import { dispatchNodeOfSeat } from '../derive/dispatch-settings.js';
 import type { Site } from '../derive/site-nodes.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
 
@@ -62,17 +63,19 @@ export function planPhones(
   const { seats, realm } = telephony;
   const problems = secrets.flatMap((secret) => findProblem(secret, seats, realm) ?? []);
   if (problems.length > 0) throw invalidConfig('telephony', problems);
-  const phoneOf = (
-    { extension, password }: PhoneSecret,
-    { user, media, dispatchNode }: TelephonySeat,
-  ): Phone => {
+  const pair = site.nodes
+    .filter(({ place, role }) => place === 'site' && role === 'full')
+    .map(({ id }) => id)
+    .toSorted();
+  const phoneOf = ({ extension, password }: PhoneSecret, seat: TelephonySeat): Phone => {
+    const { user, media } = seat;
     const isEncrypted = media === 'srtp';
     return {
       extension,
       password,
       user,
       isEncrypted,
-      servers: addressesOf(site, 'site', dispatchNode),
+      servers: addressesOf(site, 'site', dispatchNodeOfSeat(seat, pair)),
       drServers: addressesOf(site, 'dr', undefined),
       port: isEncrypted ? site.ports.sipTls : site.ports.sip,
     };

@@ -115,6 +115,15 @@ spec('node report', (it) => {
     });
   });
 
+  it('reports keepalived as down if its PID file holds no PID', async (t) => {
+    const folder = makeFolder(t);
+    const files = { pid: `${folder}/pid`, verdict: `${folder}/verdict` };
+    for (const content of ['', '\n', 'self']) {
+      await writeFile(files.pid, content);
+      assert.is((await probeDaemon(keepalivedProbe(files), clock)).state, 'down', JSON.stringify(content));
+    }
+  });
+
   it("keeps the time at which a daemon's state began until the state changes", async () => {
     const fake = new FakeClock({ wallMs: 60_000 });
     let answer: Omit<DaemonHealth, 'name'> = { state: 'starting', detail: 'x', sinceWallMs: 48_000 };

@@ -25,6 +25,18 @@ spec('desk phone settings', (it) => {
     assert.equal(even?.drServers, ['10.78.0.11']);
   });
 
+  it('start with the default dispatch node if the seat names none', () => {
+    const seats = telephony.seats.map((seat) => {
+      const copy = { ...seat };
+      delete copy.dispatchNode;
+      return copy;
+    });
+    // The digit sums are 9 and 10, which select nodes b and a.
+    const [odd, even] = planPhones(site, { ...telephony, seats }, [secretOf('8001'), secretOf('8002')]);
+    assert.equal(odd?.servers, ['10.77.0.12', '10.77.0.11']);
+    assert.equal(even?.servers, ['10.77.0.11', '10.77.0.12']);
+  });
+
   it("are rejected, naming the seat, if the password does not match the registrar's hash", () => {
     const secrets = [secretOf('8001'), { extension: '8002', password: 'typo' }, secretOf('9999')];
     assert.throws(
