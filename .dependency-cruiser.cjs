@@ -43,10 +43,6 @@ const CALL_CONTROL_FOLDERS = [
   'failover',
   'api',
 ];
-// TEMPORARY: these folders import the type of the CallControl class. Delete this exception, and the rule
-// call-control-class-types-only, when the class is split.
-const CALL_CONTROL_CLASS = `${CALL_CONTROL}call-control[.]ts$`;
-const CALL_CONTROL_CLASS_USERS = ['replication', 'failover', 'api'];
 const PURE = '^(appliance|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
 /** Port files are named after the port: store-port.ts, call-record-read-port.ts. */
@@ -113,11 +109,7 @@ function folderOrderRule(folder, index) {
     from: { path: `${CALL_CONTROL}${folder}/` },
     to: {
       path: CALL_CONTROL,
-      pathNot: [
-        `${CALL_CONTROL}(${allowed})/`,
-        `${CALL_CONTROL}errors[.]ts$`,
-        ...(CALL_CONTROL_CLASS_USERS.includes(folder) ? [CALL_CONTROL_CLASS] : []),
-      ],
+      pathNot: [`${CALL_CONTROL}(${allowed})/`, `${CALL_CONTROL}errors[.]ts$`],
     },
   };
 }
@@ -157,13 +149,6 @@ module.exports = {
       severity: 'error',
       from: { path: `${CALL_CONTROL}(?!(${CALL_CONTROL_FOLDERS.join('|')})/)[^/]+/` },
       to: {},
-    },
-    {
-      name: 'call-control-class-types-only',
-      comment: 'A feature folder may import only the type of the CallControl class.',
-      severity: 'error',
-      from: { path: `${CALL_CONTROL}[^/]+/` },
-      to: { path: CALL_CONTROL_CLASS, dependencyTypesNot: TYPES_ONLY },
     },
     roomRule(
       'adapter-imports',

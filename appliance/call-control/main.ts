@@ -32,7 +32,7 @@ import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
-import { CallControl, type CallControlOptions } from './call-control.js';
+import { composeCallControl, type CallControlOptions, type CallControlParts } from './compose.js';
 import { CdrWriter } from './cdr/cdr-writer.js';
 import { DialogSyncMonitor } from './replication/dialog-sync-monitor.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/open-cdr-store.js';
@@ -80,8 +80,7 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
     try {
       return (await readFile(path, 'utf8')).trim();
     } catch (error) {
-      if (!hasLogged)
-        log.warn({ err: error }, 'the SIP engine has not been here yet, waiting for its secret');
+      if (!hasLogged) log.warn({ err: error }, 'waiting for the SIP engine to create its secret file');
       await clock.sleep(SECRET_RETRY_MS);
     }
   }
@@ -91,7 +90,7 @@ function mediaOf(
   { site: { ports }, own }: ApplianceConfigs,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
   copies: RelayRecords | undefined,
-  control: () => CallControl,
+  control: () => CallControlParts,
 ): RtpengineMedia {
   return new RtpengineMedia({
     url: `ws://${LOOPBACK}:${String(ports.rtpengineHttp)}`,
@@ -102,7 +101,7 @@ function mediaOf(
     clock,
     log,
     onEvent: (event) => {
-      control().onMedia(event);
+      control().legs.onMedia(event);
     },
   });
 }
@@ -120,7 +119,7 @@ function openSelfTest({
   rng,
   ...parts
 }: Pick<SelfTestOptions, 'node' | 'media' | 'facts' | 'clock' | 'log'> & {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly reconciler: Reconciler;
   readonly rng: Rng;
 }): SelfTest {
@@ -133,7 +132,7 @@ function openSelfTest({
   return new SelfTest({
     ...parts,
     openParty: (hz) => ToneParty.open(LOOPBACK, hz, parts.clock, rng),
-    isEngineConnected: () => control.isEngineConnected,
+    isEngineConnected: () => control.engine.isConnected,
     hasCopies: () => reconciler.areReplicasReported || isAlone(),
     newMediaCallId: createIdSource({ node: parts.node, clock: parts.clock, rng }),
   });
@@ -145,7 +144,7 @@ function watchHolders(
   options: Omit<AddressOwnershipOptions, 'onHolder'>,
   listeners: () => {
     readonly takeover: Takeover;
-    readonly control: CallControl;
+    readonly control: CallControlParts;
     readonly stored: StoredCallbacks;
   },
 ): AddressOwnership {
@@ -160,7 +159,7 @@ function watchHolders(
 }
 
 interface StoredParts {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly takeover: Takeover;
   readonly store: OpenedRecords;
   readonly clock: Clock;
@@ -172,7 +171,7 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
     store: store.callbacks,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
     settled: () => takeover.settled,
-    isKnown: (entryId) => control.hasQueueEntry(entryId),
+    isKnown: (entryId) => control.callbackCalls.hasQueueEntry(entryId),
     recall: (record) => {
       control.callbacks.restoreFromStore(record);
     },
@@ -185,13 +184,13 @@ function siteRoleChecks(file: string): Pick<CallControlOptions, 'isIsolated' | '
   return { isIsolated: () => isIsolated(file), isFenced: () => findSiteRole(file) === 'fenced' };
 }
 
-function startCalls(control: CallControl, clock: SteadyClock): void {
+function startCalls(control: CallControlParts, clock: SteadyClock): void {
   control.start();
   followClock(clock, control);
 }
 
 /** Applies clock steps promptly. Until then the partner, which has seen the step, would misinterpret our timestamps. */
-function followClock(clock: SteadyClock, control: CallControl): void {
+function followClock(clock: SteadyClock, control: CallControlParts): void {
   const byMs = clock.follow();
   if (byMs !== 0) control.onClockSet(byMs);
   clock.schedule(CLOCK_POLL_INTERVAL_MS, () => {
@@ -203,7 +202,7 @@ function followClock(clock: SteadyClock, control: CallControl): void {
 function notifyReady(socket: string, clock: Clock, log: Log): ReturnType<typeof openServiceNotify> {
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
-  notify.ready('takes calls');
+  notify.ready('accepting calls');
   notify.startWatchdog(async () => {
     await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
     return true;
@@ -304,7 +303,7 @@ async function main(): Promise<void> {
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
-  const control: CallControl = new CallControl({
+  const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
     isStandby: own.place === 'dr',

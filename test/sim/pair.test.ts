@@ -1,5 +1,5 @@
 /** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/pair-random.test.ts draws new seeds. */
-import type { CallControl } from '../../appliance/call-control/call-control.js';
+import type { CallRecovery } from '../../appliance/call-control/failover/call-recovery.js';
 import { seededRng } from '../../cluster/base/rng.js';
 import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';
 import { assert, spec } from '../support/spec.js';
@@ -25,9 +25,9 @@ const KNOWN_FAILURES = [
   },
 ];
 
-/** Wraps call control so that it ignores the calls found in live state. */
-function forgetful(control: CallControl): CallControl {
-  return new Proxy(control, {
+/** Wraps call recovery so that it ignores the calls found in live state. */
+function forgetful(recovery: CallRecovery): CallRecovery {
+  return new Proxy(recovery, {
     get: (target, name) => {
       if (name === 'expect')
         return () => {

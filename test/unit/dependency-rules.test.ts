@@ -105,16 +105,12 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   ],
   'appliance/call-control/ports/signalling-port.ts': [],
   'appliance/call-control/errors.ts': [],
-  'appliance/call-control/call-control.ts': [],
   'appliance/call-control/acd/acd.ts': [
     'appliance/call-control/acd/model/offer-call.ts',
     'appliance/call-control/errors.ts',
     'cluster/base/log.ts',
   ],
-  'appliance/call-control/failover/takeover.ts': [
-    'appliance/call-control/acd/acd.ts',
-    'type:appliance/call-control/call-control.ts',
-  ],
+  'appliance/call-control/failover/takeover.ts': ['appliance/call-control/acd/acd.ts'],
   'web-admin/features/calls/api.ts': ['typebox'],
   'web-admin/features/calls/model/describe-call.ts': ['type:web-admin/features/calls/api.ts'],
   'web-admin/features/calls/ui/calls-page.ts': [
@@ -184,14 +180,14 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'cluster/base/clock.ts',
   },
   {
-    rule: 'call-control-class-types-only',
+    rule: 'call-control-order-failover',
     from: 'appliance/call-control/failover/takeover.ts',
-    to: 'appliance/call-control/call-control.ts',
+    to: 'appliance/call-control/compose.ts',
   },
   {
     rule: 'call-control-order-acd',
     from: 'appliance/call-control/acd/acd.ts',
-    to: 'appliance/call-control/call-control.ts',
+    to: 'appliance/call-control/compose.ts',
     how: 'type',
   },
   {

@@ -3,8 +3,9 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
-import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 
 export interface FeatureCodeCallOptions {
@@ -22,7 +23,7 @@ export interface FeatureCodeCallOptions {
   readonly onEnd: () => void;
 }
 
-export class FeatureCodeCall {
+export class FeatureCodeCall implements LegOwner {
   readonly #options: FeatureCodeCallOptions;
   readonly #hasHungUp = new AbortController();
 
@@ -34,9 +35,8 @@ export class FeatureCodeCall {
     return this.#options.seat.id;
   }
 
-  /** The phone has hung up. */
-  ended(): void {
-    this.#hasHungUp.abort();
+  onLeg({ kind }: LegEvent): void {
+    if (kind === 'ended') this.#hasHungUp.abort();
   }
 
   /**

@@ -7,7 +7,7 @@ import { peopleOf, revisionOf, type StaffChange } from '../../../firmware-config
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
-import type { CallControl } from '../call-control.js';
+import type { AdminControl } from './admin-control.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
@@ -23,7 +23,7 @@ import type { VersionedRouting } from '../config/routing-config.js';
 import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts {
-  readonly control: CallControl;
+  readonly control: AdminControl;
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
   readonly store: Pick<OpenedRecords, 'status'>;
   readonly facts: Pick<LiveRecordsPort, 'status'>;
@@ -197,15 +197,15 @@ async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<Staf
 function statusOf(parts: AdminParts): object {
   const { control, media, store, facts, books, reconciler, engine, takeover } = parts;
   return {
-    calls: control.calls.length,
-    opened: control.opened,
-    waiting: Object.keys(control.queue.entries).length,
+    calls: control.calls.states.length,
+    opened: control.calls.opened,
+    waiting: Object.keys(control.acd.state.entries).length,
     seatsReady: control.seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable)
       .length,
     isMediaReachable: media.isReachable && !media.isHung,
-    isEngineConnected: control.isEngineConnected,
+    isEngineConnected: control.engine.isConnected,
     copies: engine.copies,
-    isDraining: control.isDraining,
+    isDraining: control.admission.isDraining,
     isOverloaded: control.load.isOverloaded,
     partner: control.hasPartner ? control.partner.status : null,
     tests: control.tests.list(),
@@ -220,7 +220,7 @@ function statusOf(parts: AdminParts): object {
   };
 }
 
-async function commandSeat(control: CallControl, params: RpcParams): Promise<object> {
+async function commandSeat(control: AdminControl, params: RpcParams): Promise<object> {
   const seatId = textOf(params, 'seat');
   if (control.seats.findSeat(seatId) === undefined)
     throw applianceErrors.CALLS_BAD_ORDER({
@@ -228,7 +228,7 @@ async function commandSeat(control: CallControl, params: RpcParams): Promise<obj
       problem: `there is no seat "${seatId}"`,
       fix: 'Give the id of a seat of the list.',
     });
-  return { outcome: await control.command(seatId, commandOf(params)) };
+  return { outcome: await control.phones.command(seatId, commandOf(params)) };
 }
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
@@ -256,7 +256,7 @@ function describeCall(call: CallState): object {
   };
 }
 
-function trunksOf({ trunks, lines, registrar }: CallControl): object {
+function trunksOf({ trunks, lines, registrar }: AdminControl): object {
   const registrations = registrar.list();
   return trunks.list().map((trunk) => ({
     ...trunk,
@@ -273,10 +273,10 @@ function snapshotMethods(parts: AdminParts): RpcMethods {
   const { control } = parts;
   const methods = {
     status: () => statusOf(parts),
-    calls: () => control.calls.map(describeCall),
+    calls: () => control.calls.states.map(describeCall),
     seats: () => control.seats.list(),
     trunks: () => trunksOf(control),
-    queue: () => control.waiting,
+    queue: () => control.queue.waiting,
   };
   const picture = (): object =>
     Object.fromEntries(Object.entries(methods).map(([name, describe]) => [name, describe()]));
@@ -288,19 +288,19 @@ export function adminMethods(parts: AdminParts): RpcMethods {
   const { routing, people, settings, telephony } = books;
   const callOf = (params: RpcParams) => {
     const callId = textOf(params, 'call');
-    const call = control.calls.find((one) => one.callId === callId);
+    const call = control.calls.states.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
     return call;
   };
   return {
     ...snapshotMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
-    directory: () => directoryOf(telephony, control.routing, control.seats.nodes),
+    directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, place } = callOf(params);
       const result = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
       // This differs from the rule's department when that one is closed and another covers for it.
-      const departmentId = control.calls.find((one) => one.callId === callId)?.departmentId;
+      const departmentId = control.calls.states.find((one) => one.callId === callId)?.departmentId;
       return { ...result, departmentId };
     },
     ...routingMethods(routing),
@@ -313,8 +313,8 @@ export function adminMethods(parts: AdminParts): RpcMethods {
           problem: 'it is neither true nor false',
           fix: 'Give one of the two.',
         });
-      control.drain(isDraining);
-      return { isDraining, calls: control.calls.length };
+      control.admission.drain(isDraining);
+      return { isDraining, calls: control.calls.states.length };
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
     runTestCall: (params) => control.tests.run(textOf(params, 'number'), textOf(params, 'trunk')),

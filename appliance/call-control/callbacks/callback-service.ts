@@ -26,11 +26,13 @@ import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { DispatchEffect } from '../acd/model/dispatch-types.js';
 import type { Callback, QueueEntry } from '../acd/model/queue-entry.js';
 import type { Route } from '../calls/call-session.js';
+import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import type { CallbackUpdate } from '../cdr/call-observer.js';
 
 export interface CallbackServiceOptions {
   readonly node: string;
   readonly queue: Pick<Acd, 'apply' | 'state'>;
+  readonly legs: LegClaims;
   readonly media: Pick<MediaPort, 'offerAlone' | 'answerAlone' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'call' | 'end'>;
   readonly findRoute: (target: Target, state: CallState) => Route | undefined;
@@ -50,6 +52,8 @@ export interface CallbackServiceOptions {
    * @param state The call, with the agent as caller; `callback` holds the number to dial.
    */
   readonly open: (state: CallState) => void;
+  /** Called after each event of a seat that is ringing for a callback. */
+  readonly onRingChanged: () => void;
   readonly onRecord: (record: CallbackUpdate) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -106,7 +110,7 @@ function isPhoneResponse(status: number | undefined): boolean {
   return status !== undefined && status !== 408 && (status < 500 || status >= 600);
 }
 
-export class CallbackService {
+export class CallbackService implements LegOwner {
   readonly #options: CallbackServiceOptions;
   readonly #log: Log;
   /** This node's callback requests, keyed by queue entry ID. */
@@ -277,13 +281,10 @@ export class CallbackService {
     return true;
   }
 
-  /**
-   * Handles a leg event.
-   * @returns Whether the leg belongs to a seat that is ringing for a callback.
-   */
-  onLeg(event: LegEvent): boolean {
+  /** Handles an event of a seat that is ringing for a callback. */
+  onLeg(event: LegEvent): void {
     const ring = this.#rings.get(event.legId);
-    if (ring === undefined) return false;
+    if (ring === undefined) return;
     if (event.kind === 'ringing') this.#rings.set(event.legId, { ...ring, hasRung: true });
     else if (event.kind === 'answered') void this.#answered(ring, event.sdp);
     else if (event.kind === 'failed' || event.kind === 'ended') {
@@ -292,7 +293,7 @@ export class CallbackService {
       this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'the seat did not take it');
       this.#refused(ring, !ring.hasRung && isPhoneResponse(status) ? 'unrung' : undefined);
     }
-    return true;
+    this.#options.onRingChanged();
   }
 
   /** Handles the end of a callback attempt, or of a call in which a callback was requested. */
@@ -451,6 +452,7 @@ export class CallbackService {
     }
     const ring = { kept, offerId, seatId, state, hasRung: false };
     this.#rings.set(state.caller.legId, ring);
+    this.#options.legs.claim(state.caller.legId, this);
     void this.#ring(ring, route);
   }
 
@@ -513,9 +515,14 @@ export class CallbackService {
     this.#pending.delete(kept.entryId);
     const ring = [...this.#rings.values()].find((one) => one.offerId === offerId && one.seatId === seatId);
     if (ring === undefined) return;
-    this.#rings.delete(ring.state.caller.legId);
+    this.#removeRing(ring.state.caller.legId);
     this.#record(kept, 'calling');
     this.#options.open(ring.state);
+  }
+
+  #removeRing(legId: string): void {
+    this.#rings.delete(legId);
+    this.#options.legs.release(legId, this);
   }
 
   #refused(ring: Ring, why?: 'unrung'): void {
@@ -526,7 +533,7 @@ export class CallbackService {
 
   #drop({ state }: Ring, isTaken = false): void {
     const { signalling, media } = this.#options;
-    this.#rings.delete(state.caller.legId);
+    this.#removeRing(state.caller.legId);
     signalling.end(state.caller.legId, isTaken);
     media.close(state.mediaCallId).catch((error: unknown) => {
       this.#log.debug({ err: error }, 'the relay has nothing of the ring');

@@ -10,12 +10,9 @@ import type {
   CallEffect,
   CallEvent,
   CallState,
-  CallStep,
   CallTransition,
   EndReason,
-  CallbackRequest,
   Leg,
-  Place,
   Target,
 } from './model/call-types.js';
 import type { JoinedLeg, MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
@@ -34,51 +31,17 @@ import {
   withAgreedCodec,
 } from '../media/sdp.js';
 import type { OutgoingCall, SignallingPort, EarlyMedia } from '../ports/signalling-port.js';
+import type { CallServices } from './call-services.js';
 import { shiftTimestamps } from './model/clock-offset.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 
 /** How to reach a target, and the media profile to offer it. */
 export type Route = Omit<OutgoingCall, 'legId' | 'sdp'> & { readonly media: MediaProfile };
 
-/** The services that a call needs from call control. All are synchronous. */
-export interface CallHouse {
-  /** Resolves a target; returns undefined if it is currently unreachable. */
-  findRoute(target: Target, state: CallState): Route | undefined;
-  enqueue(callId: string, place: Place): void;
-  leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
-  moveInQueue(callId: string, place: Place): void;
-  /** Creates a callback request for the caller with this queue position. */
-  requestCallback(state: CallState, place: Place, reason: CallbackRequest['reason']): void;
-  raiseEmergency(callId: string, trigger: string): void;
-  undoEmergency(callId: string): void;
-  claimOffer(offerId: string, seatId: string): void;
-  /**
-   * Returns an offer to the ACD.
-   * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
-   */
-  refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
-  outsideFailed(callId: string): void;
-  /** Reports a party that sends no media and cannot be reached. */
-  partyLost(legId: string): void;
-  seatBusy(seatId: string, callId: string): void;
-  seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
-  /** Whether the partner accepts calls and has seats to ring. */
-  hasPartnerForCalls(): boolean;
-  /** Registers a leg as belonging to the call. */
-  ownLeg(legId: string, call: CallSession): void;
-  /** Creates an ID for another rtpengine session of this call. */
-  newMediaCallId(callId: string): string;
-  /** Returns the greeting files, in order, for a caller who is answered by the system. */
-  greeting(state: CallState): readonly string[];
-  onState(state: CallState): void;
-  onStep(state: CallState, step: CallStep): void;
-  onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
-}
-
 export interface CallSessionOptions {
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
-  readonly house: CallHouse;
+  readonly house: CallServices;
   readonly prompts: PromptResolver;
   /** How long a free seat rings before the caller is answered and greeted; 0 answers immediately. */
   readonly ringFirstMs: number;

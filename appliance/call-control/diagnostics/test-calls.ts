@@ -14,8 +14,9 @@ import type { Log } from '../../../cluster/base/log.js';
 import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
-import type { Credentials, IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';
+import type { Credentials, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import { applianceErrors } from '../errors.js';
+import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import { routeOverTrunk } from '../routing/destination-resolver.js';
@@ -83,6 +84,7 @@ export interface TonePartyPort {
 export interface TestCallsOptions {
   readonly telephony: Telephony;
   readonly routing: () => RoutingConfig;
+  readonly legs: LegClaims;
   readonly media: Pick<MediaPort, 'offerFrom' | 'joinTo' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'answer' | 'call' | 'end'>;
   readonly openParty: (hz: number) => Promise<TonePartyPort>;
@@ -111,10 +113,6 @@ interface Notice extends TestNotice {
   readonly isOfPartner: boolean;
 }
 
-interface Waiting {
-  readonly onLeg: (event: LegEvent) => void;
-}
-
 const OUT_HZ = 750;
 const BACK_HZ = 1150;
 const ANSWER_TIMEOUT_MS = 5000;
@@ -132,8 +130,6 @@ export class TestCalls {
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
   readonly #returns = new Map<string, TestReturn['state']>();
-  /** Event handlers of test legs, keyed by leg ID. */
-  readonly #legs = new Map<string, Waiting>();
   #isRunning = false;
   #startedWallMs: number;
 
@@ -229,16 +225,6 @@ export class TestCalls {
       }
     }
     return false;
-  }
-
-  /**
-   * Handles a leg event.
-   * @returns Whether the leg belongs to a test.
-   */
-  onLeg(event: LegEvent): boolean {
-    const waiting = this.#legs.get(event.legId);
-    waiting?.onLeg(event);
-    return waiting !== undefined;
   }
 
   #statusOf(number: string, trunkId: string): TestCallStatus {
@@ -386,13 +372,15 @@ export class TestCalls {
   #listen(legId: string) {
     let over: number | undefined;
     let answer: string | undefined;
-    this.#legs.set(legId, {
+    const { legs } = this.#options;
+    const owner: LegOwner = {
       onLeg: (event) => {
         if (event.kind === 'answered') answer = event.sdp;
         else if (event.kind === 'failed') over = event.status;
         else if (event.kind === 'ended') over = 487;
       },
-    });
+    };
+    legs.claim(legId, owner);
     return {
       isOver: (): boolean => over !== undefined,
       /**
@@ -403,7 +391,9 @@ export class TestCalls {
         await this.#until(() => answer !== undefined || over !== undefined, forMs);
         return answer ?? over ?? 408;
       },
-      stop: (): void => void this.#legs.delete(legId),
+      stop: (): void => {
+        legs.release(legId, owner);
+      },
     };
   }
 

@@ -5,7 +5,8 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import type { CallControl } from '../call-control.js';
+import type { CallRecovery } from './call-recovery.js';
+import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
@@ -36,10 +37,10 @@ export async function readPastCalls(facts: Pick<LiveRecordsPort, 'all'>): Promis
 }
 
 export interface AdoptCallsOptions {
-  readonly control: Pick<
-    CallControl,
-    'expect' | 'expectedLegs' | 'findExpected' | 'resumeExpected' | 'transfers'
-  >;
+  readonly control: {
+    readonly recovery: Pick<CallRecovery, 'expect' | 'expectedLegs' | 'findExpected' | 'resumeExpected'>;
+    readonly transfers: Pick<AttendedTransfers, 'adoptDetachedLegs'>;
+  };
   /**
    * Home node IDs of the service addresses to adopt; defaults to all. Legs on another address wait for the takeover of
    * that address.
@@ -82,30 +83,33 @@ const NO_PARTNER_TIMEOUT_MS = 300;
 export async function adoptCalls(past: PastCalls, options: AdoptCallsOptions): Promise<ReadonlySet<string>> {
   const { control, signalling, clock, log, alive = new Set<string>() } = options;
   const { isPartnerUp = () => true, isAnotherTakeoverPending = () => false } = options;
-  control.expect(past.calls, past.entries);
+  control.recovery.expect(past.calls, past.entries);
   await options.isReady;
   let firstAnswerMs: number | undefined;
   for (;;) {
     try {
-      for (const legId of await signalling.adoptLegs((id) => control.findExpected(id), options.homes))
+      for (const legId of await signalling.adoptLegs(
+        (id) => control.recovery.findExpected(id),
+        options.homes,
+      ))
         alive.add(legId);
       firstAnswerMs ??= clock.monotonicMs();
-      const missed = control.expectedLegs.filter((legId) => !alive.has(legId));
+      const missed = control.recovery.expectedLegs.filter((legId) => !alive.has(legId));
       for (const legId of await control.transfers.adoptDetachedLegs(missed)) alive.add(legId);
     } catch (error) {
-      log.debug({ err: error }, 'the SIP engine does not say which dialogs are left');
+      log.debug({ err: error }, 'failed to query the SIP engine for remaining dialogs');
     }
-    const hasAllLegs = control.expectedLegs.every((legId) => alive.has(legId));
+    const hasAllLegs = control.recovery.expectedLegs.every((legId) => alive.has(legId));
     const waitedMs = firstAnswerMs === undefined ? 0 : clock.monotonicMs() - firstAnswerMs;
     const isMore = isAnotherTakeoverPending();
     const isOver =
       isMore || hasAllLegs || waitedMs > (isPartnerUp() ? MISSING_LEGS_TIMEOUT_MS : NO_PARTNER_TIMEOUT_MS);
     const isDone = firstAnswerMs !== undefined && isOver;
     // A call with a missing leg must not delay the other calls.
-    control.resumeExpected(alive, isDone && !isMore, options.moved);
+    control.recovery.resumeExpected(alive, isDone && !isMore, options.moved);
     if (isDone) break;
     await clock.sleep(POLL_INTERVAL_MS);
   }
-  log.info({ calls: past.calls.length, legs: alive.size }, 'calls go on');
+  log.info({ calls: past.calls.length, legs: alive.size }, 'adopted calls resumed');
   return alive;
 }

@@ -8,7 +8,9 @@
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { RelayRecords } from '../../../cluster/live-state/relay-records.js';
-import type { CallControl } from '../call-control.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { Partner } from '../replication/partner-sync.js';
 import type { MediaPort } from '../ports/media-port.js';
 import {
   findStaleReplicas,
@@ -42,7 +44,11 @@ export interface Finding {
 }
 
 export interface ReconcilerOptions {
-  readonly control: Pick<CallControl, 'calls' | 'partner' | 'seats'>;
+  readonly control: {
+    readonly calls: Pick<CallRegistry, 'states'>;
+    readonly partner: Pick<Partner, 'isSynced' | 'isUp' | 'send'>;
+    readonly seats: Pick<SeatRegistry, 'list'>;
+  };
   readonly media: Pick<MediaPort, 'close' | 'findLost' | 'giveBack' | 'persistCall'> & {
     readonly openCalls: ReadonlySet<string>;
     sessions(): Promise<RelaySessions>;
@@ -204,7 +210,7 @@ export class Reconciler {
       // Republishing is harmless if the replica is merely in transit.
       if (doubts.uncopied.size > 0) await relayRecords.renotify([...doubts.uncopied]);
       // A call that has no record yet must be saved before it can be published.
-      for (const { mediaCallId } of control.calls)
+      for (const { mediaCallId } of control.calls.states)
         if (due.includes(mediaCallId)) await media.persistCall(mediaCallId);
       return { wrong: due.length, repaired: due.length };
     });
@@ -260,10 +266,10 @@ export class Reconciler {
       const { wrong, repaired } = await act();
       const before = this.#findings.get(what)?.repaired ?? 0;
       this.#findings.set(what, { what, wrong, repaired: before + repaired, atWallMs: clock.wallMs() });
-      if (repaired > 0) log.warn({ what, repaired }, 'put right what was left over');
+      if (repaired > 0) log.warn({ what, repaired }, 'reconciler repaired inconsistencies');
       return true;
     } catch (error) {
-      log.debug({ err: error, what }, 'it could not be compared');
+      log.debug({ err: error, what }, 'consistency check failed');
       return false;
     }
   }

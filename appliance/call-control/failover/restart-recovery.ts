@@ -4,8 +4,14 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
 import type { RedisLiveRecords } from '../../../cluster/live-state/redis-live-records.js';
-import { adoptCalls, readPastCalls, type PastCalls } from './adopt-calls.js';
-import type { CallControl } from '../call-control.js';
+import { adoptCalls, readPastCalls, type AdoptCallsOptions, type PastCalls } from './adopt-calls.js';
+import type { Acd } from '../acd/acd.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { Admission } from '../inbound/admission.js';
+import type { Partner } from '../replication/partner-sync.js';
+import type { CallRecovery } from './call-recovery.js';
+import type { SignallingListener } from '../ports/signalling-port.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
@@ -33,7 +39,10 @@ export interface LeftCalls extends PastCalls {
 export interface RestoreOptions {
   readonly node: string;
   readonly facts: Pick<LiveRecordsPort, 'all'>;
-  readonly control: CallControl;
+  readonly control: {
+    readonly seats: Pick<SeatRegistry, 'batch' | 'callBegan' | 'pins' | 'restore'>;
+    readonly admission: Pick<Admission, 'drain'>;
+  };
   /**
    * Reads the current holder of each service address.
    * @throws LIVE_STATE_AWAY if live state is unavailable.
@@ -60,7 +69,10 @@ function hasBeenAway(home: string, node: string, holdings: readonly Holding[], t
  * Marks the call's seats busy. The partner may query them before the engine has confirmed the dialogs and would ring
  * agents who are talking.
  */
-function occupySeats({ seats }: CallControl, { callId, name, caller, other, joining }: CallState): void {
+function occupySeats(
+  { seats }: RestoreOptions['control'],
+  { callId, name, caller, other, joining }: CallState,
+): void {
   // An unanswered INVITE is redelivered, possibly as a different call.
   if (name === 'ended' || !caller.isAnswered) return;
   for (const leg of [caller, other, joining?.leg])
@@ -88,7 +100,7 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
         for (const [seatId, fact] of seats) control.seats.restore(seatId, readSeat(seatId, fact));
       });
       for (const [id, fact] of pins) control.seats.pins.learn(id, readPinAttempts(fact));
-      if (drained.size > 0) control.drain(true);
+      if (drained.size > 0) control.admission.drain(true);
       const isAway = (home: string): boolean => hasBeenAway(home, node, holdings, taken.get(home));
       for (const call of calls) if (!isAway(call.home)) occupySeats(control, call);
       const homes = holdings.filter(({ home, holder }) => holder === node && !isAway(home));
@@ -106,7 +118,8 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
         },
       };
     } catch (error) {
-      const text = 'live state is away: until it is back nothing can be done with the calls of before';
+      const text =
+        'live state is unavailable; calls of the previous process cannot be resumed until it returns';
       if (!hasLogged) log.warn({ err: error }, text);
       await clock.sleep(POLL_INTERVAL_MS);
     }
@@ -114,6 +127,12 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
 }
 
 export interface RestartRecoveryOptions extends RestoreOptions {
+  readonly control: RestoreOptions['control'] &
+    AdoptCallsOptions['control'] & {
+      readonly recovery: Pick<CallRecovery, 'rekey'>;
+      readonly partner: Pick<Partner, 'publishAll'>;
+      readonly sip: SignallingListener;
+    };
   readonly facts: Pick<RedisLiveRecords, 'all' | 'holdUntil'>;
   readonly signalling: Pick<DrachtioSignalling, 'start' | 'adoptLegs'>;
   readonly partner: { start(): void } | undefined;
@@ -131,14 +150,14 @@ export async function recoverAfterRestart(
   facts.holdUntil(past);
   await Promise.race([past, clock.sleep(LIVE_STATE_TIMEOUT_MS)]);
   partner?.start();
-  signalling.start(control);
+  signalling.start(control.sip);
   const adopted = past.then(async (known) => {
     // If live state was late, the partner was informed that no agent is logged in here.
     control.partner.publishAll();
     const { homes, outdated, calls } = known;
     await adoptCalls(known, { control, signalling, clock, log, homes, moved: outdated.calls });
     // The previous process may have crashed after a phone answered an SRTP rekey but before that was recorded.
-    void control.rekey(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
+    void control.recovery.rekey(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
   });
   return { past, adopted };
 }
@@ -147,7 +166,12 @@ export interface RestartRecoveryParts {
   readonly past: Promise<LeftCalls>;
   /** Resolves when the previous process's calls have resumed. */
   readonly adopted: Promise<unknown>;
-  readonly control: CallControl;
+  readonly control: {
+    readonly calls: Pick<CallRegistry, 'states'>;
+    readonly acd: Pick<Acd, 'state'>;
+    readonly partner: Pick<Partner, 'isSynced'>;
+    readonly recovery: Pick<CallRecovery, 'settleSeats'>;
+  };
   readonly takeover: Pick<Takeover, 'untilHandedOff'>;
   readonly facts: Pick<LiveRecordsPort, 'remove'>;
   readonly records: Pick<OutboxCdrs, 'closeOrphans' | 'leave'>;
@@ -166,10 +190,11 @@ export async function closeLeftOver({
 }: RestartRecoveryParts): Promise<void> {
   const { calls, entries, outdated } = await past;
   await adopted;
-  const live = new Set(control.calls.map(({ callId }) => callId));
+  const live = new Set(control.calls.states.map(({ callId }) => callId));
   for (const { callId } of calls) if (!live.has(callId)) facts.remove('call', callId);
   // The ACD also holds the partner's entries, which the partner stores itself.
-  const hasLocalEntry = (id: string): boolean => control.queue.entries[id]?.mediaNode === control.queue.node;
+  const hasLocalEntry = (id: string): boolean =>
+    control.acd.state.entries[id]?.mediaNode === control.acd.state.node;
   for (const id of entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
   // The node that holds these calls writes their CDRs. Otherwise the next process would close calls that the partner
   // has already ended.
@@ -178,13 +203,13 @@ export async function closeLeftOver({
   // Seats may be in the partner's calls, which it reports once the link is up.
   const untilMs = clock.monotonicMs() + PARTNER_SYNC_TIMEOUT_MS;
   while (!control.partner.isSynced && clock.monotonicMs() < untilMs) await clock.sleep(POLL_INTERVAL_MS);
-  control.settleSeats();
+  control.recovery.settleSeats();
   // Until the partner has taken these calls over, the local records are the only ones.
   await clock.sleep(OUTDATED_CLEANUP_DELAY_MS);
   const homes = new Set(outdated.calls.map(({ home }) => home));
   for (const { callback } of outdated.entries.values()) if (callback !== undefined) homes.add(callback.home);
   for (const home of homes) await takeover.untilHandedOff(home);
-  const isHere = new Set(control.calls.map(({ callId }) => callId));
+  const isHere = new Set(control.calls.states.map(({ callId }) => callId));
   for (const { callId } of outdated.calls) if (!isHere.has(callId)) facts.remove('call', callId);
   for (const id of outdated.entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
 }

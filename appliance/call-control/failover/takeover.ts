@@ -14,7 +14,12 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { IdentityJournalPort } from '../../../cluster/store/identity/identity-port.js';
 import { adoptCalls, NO_PAST, readPastCalls, type PastCalls } from './adopt-calls.js';
-import type { CallControl } from '../call-control.js';
+import type { CallRecovery } from './call-recovery.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackService } from '../callbacks/callback-service.js';
+import type { AttendedTransfers } from '../transfers/attended-transfer.js';
+import type { Partner } from '../replication/partner-sync.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { SrtpCounterSync } from '../replication/srtp-counter-sync.js';
 import type { MediaPort } from '../ports/media-port.js';
@@ -41,23 +46,14 @@ export interface TakeoverOptions {
   readonly node: string;
   /** The node that shares the addresses with this one, if any. */
   readonly partner: string | undefined;
-  readonly control: Pick<
-    CallControl,
-    | 'callbacks'
-    | 'calls'
-    | 'expect'
-    | 'expectedLegs'
-    | 'findExpected'
-    | 'resumeExpected'
-    | 'holdSeats'
-    | 'handOff'
-    | 'partner'
-    | 'rekey'
-    | 'releaseSeats'
-    | 'seats'
-    | 'settleSeats'
-    | 'transfers'
-  >;
+  readonly control: {
+    readonly recovery: CallRecovery;
+    readonly calls: Pick<CallRegistry, 'states'>;
+    readonly seats: Pick<SeatRegistry, 'areAllOurs' | 'batch' | 'inherit' | 'setHolder'>;
+    readonly callbacks: Pick<CallbackService, 'requestForLostCall'>;
+    readonly transfers: Pick<AttendedTransfers, 'adoptDetachedLegs'>;
+    readonly partner: Pick<Partner, 'isUp' | 'send'>;
+  };
   readonly signalling: Pick<SignallingPort, 'adoptLegs'>;
   readonly media: Pick<MediaPort, 'findLost' | 'takeOver'>;
   /** Checks whether encrypted calls can continue without a rekey. */
@@ -183,7 +179,7 @@ export class Takeover {
         }
         return;
       } catch (error) {
-        log.debug({ err: error }, 'what was taken over before is not known yet');
+        log.debug({ err: error }, 'failed to read the takeover records; retrying');
         await clock.sleep(RETRY_MS);
       }
     }
@@ -194,7 +190,7 @@ export class Takeover {
     const known = this.#taken.get(home);
     const isNew = holder === node && (known === undefined || known < generation);
     // Hold the seats before dispatching them, because the callers queued on that address came first.
-    if (isNew) control.holdSeats(`address ${home}`);
+    if (isNew) control.recovery.holdSeats(`address ${home}`);
     control.seats.setHolder(home, holder, generation);
     const wasHere = this.#isHere.get(home);
     this.#isHere.set(home, holder === node);
@@ -221,13 +217,13 @@ export class Takeover {
         if (this.#waiting === 0) this.#closeArrived();
       })
       .catch((error: unknown) => {
-        this.#options.log.error({ err: error, home }, 'the calls of an address were not taken over');
+        this.#options.log.error({ err: error, home }, 'takeover of a service address failed');
       })
       .finally(() => {
-        control.releaseSeats(`address ${home}`);
+        control.recovery.releaseSeats(`address ${home}`);
         // The link may have broken before the address arrived; the callers that were unknown then have now arrived with
         // it.
-        if (control.seats.areAllOurs) control.releaseSeats('link');
+        if (control.seats.areAllOurs) control.recovery.releaseSeats('link');
       });
   }
 
@@ -246,13 +242,13 @@ export class Takeover {
     const isTaken = this.#untilTaken(home, generation);
     this.#leaving.set(home, isTaken);
     const { control, engine } = this.#options;
-    const left = control.handOff(home, isTaken);
-    void this.#try('callers of whom the partner knows nothing are called back', async () => {
+    const left = control.recovery.handOff(home, isTaken);
+    void this.#try('request callbacks for calls unknown to the partner', async () => {
       await isTaken;
       await this.#callBackUnknown(home, generation, left);
     });
-    void this.#try('the SIP engine lets go its dialogs', () => engine.letGo(home, generation));
-    void this.#try('the SIP engine forgets its dialogs', async () => {
+    void this.#try('release SIP dialogs', () => engine.letGo(home, generation));
+    void this.#try('delete released SIP dialogs', async () => {
       await isTaken;
       if (this.#isHere.get(home) !== true) await engine.forgetLeft(home, generation);
     });
@@ -276,7 +272,7 @@ export class Takeover {
     if (unknown.length === 0) return;
     log.warn(
       { home, calls: unknown.length },
-      'the partner knows nothing of these calls, they are called back',
+      'handed-off calls are unknown to the partner; requesting callbacks',
     );
     for (const call of unknown) control.callbacks.requestForLostCall({ ...call, home: own });
   }
@@ -316,12 +312,12 @@ export class Takeover {
     const [startMs, atWallMs] = [clock.monotonicMs(), clock.wallMs()];
     // Let a live partner flush its last writes; otherwise a seat that has just answered would be cut off.
     if (control.partner.isUp) await clock.sleep(PARTNER_WRITES_MS);
-    const engine = this.#retryWhileHeld(home, 'the SIP engine takes over its dialogs', async () =>
+    const engine = this.#retryWhileHeld(home, 'take over SIP dialogs', async () =>
       this.#options.engine.takeOver(home, generation, await this.#isUntaken(home, generation)),
     );
-    const relay = this.#try('the relay takes over its media', () => this.#options.media.takeOver());
+    const relay = this.#try('take over rtpengine sessions', () => this.#options.media.takeOver());
     // Keep retrying: without these records the dialogs would belong to no call and be ended.
-    const past = await this.#retryWhileHeld(home, "the partner's calls are read", () =>
+    const past = await this.#retryWhileHeld(home, "read the partner's calls", () =>
       this.#readPast(home, generation),
     );
     if (past === undefined || !this.#isStillHeld(home, generation)) return false;
@@ -343,9 +339,9 @@ export class Takeover {
     // If the address left in the meantime, its later holder knows which legs exist.
     if (!this.#hasStayed(home, startMs)) return false;
     const tookMs = Math.round(clock.monotonicMs() - startMs);
-    const kept = control.calls.filter(({ callId }) => past.calls.some((one) => one.callId === callId));
+    const kept = control.calls.states.filter(({ callId }) => past.calls.some((one) => one.callId === callId));
     const lost = past.calls.length - kept.length;
-    log.info({ home, generation, kept: kept.length, lost, tookMs }, 'calls of the address go on here');
+    log.info({ home, generation, kept: kept.length, lost, tookMs }, 'takeover completed');
     this.#recordTakeover({ home, generation, atWallMs, isPlanned, kept: kept.length, lost, tookMs });
     // The failed node's live state may have failed with it or earlier, in which case rtpengine has no replica of some
     // calls.
@@ -363,7 +359,7 @@ export class Takeover {
     const { control } = this.#options;
     const { calls, alive } = this.#arrived;
     this.#arrived = { alive: new Set() };
-    if (calls !== undefined || alive.size > 0) control.resumeExpected(alive, true);
+    if (calls !== undefined || alive.size > 0) control.recovery.resumeExpected(alive, true);
     if (calls === undefined) return;
     const here = calls.filter(({ home }) => this.#isHere.get(home) === true);
     for (const call of here) if (isLost(call, alive)) control.callbacks.requestForLostCall(call);
@@ -378,8 +374,8 @@ export class Takeover {
   #rekeyLost(calls: readonly CallState[], isPlanned: boolean): Promise<void> {
     const { control, counters, log } = this.#options;
     return counters.compare(calls, isPlanned, (mediaCallIds) => {
-      log.info({ calls: mediaCallIds.size }, 'the relay may have lost count of encrypted calls');
-      void this.#untilAllHere().then(() => control.rekey(mediaCallIds));
+      log.info({ calls: mediaCallIds.size }, 'SRTP counters may be out of sync; rekeying');
+      void this.#untilAllHere().then(() => control.recovery.rekey(mediaCallIds));
     });
   }
 
@@ -414,7 +410,7 @@ export class Takeover {
       control.partner.send({ kind: 'again' });
       await clock.sleep(PARTNER_RESYNC_WAIT_MS);
     }
-    control.settleSeats();
+    control.recovery.settleSeats();
   }
 
   async #readPast(home: string, generation: number): Promise<PastCalls> {
@@ -434,7 +430,7 @@ export class Takeover {
 
   /**
    * Reads the calls to take over. If the address returns within seconds, the partner may not have taken them over yet;
-   * they are then still in this node's own live state, which keeps them for a while (`handOff` in call-control.ts).
+   * they are then still in this node's own live state, which keeps them for a while (`handOff` in call-recovery.ts).
    */
   async #readCalls(
     partnerRecords: Pick<LiveRecordsPort, 'all'>,
@@ -448,7 +444,10 @@ export class Takeover {
     const left = own.calls.filter((call) => call.home === home && !isKnown.has(call.callId));
     const isLeft = new Set(left.map(({ callId }) => callId));
     if (left.length > 0)
-      this.#options.log.warn({ home, calls: left.length }, 'the partner had not taken over these calls yet');
+      this.#options.log.warn(
+        { home, calls: left.length },
+        'the partner had not taken over these calls; resuming them from local live state',
+      );
     const places = [...own.entries].filter(([id, { callback }]) =>
       callback === undefined ? isLeft.has(id) : callback.home === home && !past.entries.has(id),
     );
@@ -489,8 +488,7 @@ export class Takeover {
       } catch (error) {
         // The step succeeded earlier but its response was lost.
         if (isOperatingError(error, 'SIP_STALE_GENERATION')) return undefined;
-        if (tries === 0)
-          log.error({ err: error, what }, 'a part of the takeover has failed, it is tried again');
+        if (tries === 0) log.error({ err: error, what }, 'takeover step failed; retrying');
         await clock.sleep(RETRY_MS);
       }
     }
@@ -502,7 +500,7 @@ export class Takeover {
     try {
       await act();
     } catch (error) {
-      this.#options.log.error({ err: error, what }, 'a part of the takeover has failed');
+      this.#options.log.error({ err: error, what }, 'takeover step failed');
     }
   }
 }

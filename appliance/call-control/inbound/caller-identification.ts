@@ -4,6 +4,7 @@
  */
 import { addressToNumber, parseSubnet, type Subnet } from '../../../firmware-config/derive/ipv4.js';
 import type { Telephony, TelephonySeat, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Party } from '../calls/model/call-types.js';
 import type { IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';
 
@@ -72,4 +73,20 @@ export class Peers {
 function isIn(subnet: Subnet, address: string): boolean {
   const value = addressToNumber(address);
   return value >= subnet.first && value <= subnet.last;
+}
+
+export function partyOf({ claimedNumber, isPrivate }: IncomingCall, peer: Peer): Party {
+  if (peer.kind === 'seat') return { kind: 'seat', seatId: peer.seat.id };
+  const shown = isPrivate ? { number: '', withheldNumber: claimedNumber } : { number: claimedNumber };
+  return { kind: 'trunk', trunkId: peer.trunk.id, ...shown };
+}
+
+/**
+ * Returns the dialled number. A carrier that we register with calls our Contact, so the dialled number is in the To
+ * header.
+ */
+export function dialledOf({ dialled, to }: IncomingCall, peer: Peer | undefined): string {
+  const isContact =
+    peer?.kind === 'trunk' && peer.trunk.kind === 'registering' && peer.trunk.user === dialled;
+  return isContact && to !== '' ? to : dialled;
 }

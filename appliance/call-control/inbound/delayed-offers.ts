@@ -4,11 +4,13 @@
  * 19c).
  */
 import type { Log } from '../../../cluster/base/log.js';
+import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort, MediaProfile } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import { placeholderOfferAt } from '../media/sdp.js';
 
 export interface DelayedOffersOptions {
+  readonly legs: LegClaims;
   readonly media: Pick<MediaPort, 'offerAlone' | 'answerAlone' | 'close'>;
   readonly signalling: Pick<SignallingPort, 'answerWithOffer' | 'refuse' | 'end'>;
   readonly log: Log;
@@ -20,7 +22,7 @@ export type DelayedOffer =
   | { readonly kind: 'abandoned' }
   | { readonly kind: 'refused'; readonly status: number };
 
-export class DelayedOffers {
+export class DelayedOffers implements LegOwner {
   readonly #options: DelayedOffersOptions;
   /** Legs that are being answered and belong to no call yet. */
   readonly #open = new Set<string>();
@@ -29,12 +31,8 @@ export class DelayedOffers {
     this.#options = options;
   }
 
-  /**
-   * Handles a leg event.
-   * @returns Whether the leg is one that is being answered here.
-   */
-  onLeg({ kind, legId }: LegEvent): boolean {
-    return kind === 'ended' ? this.#open.delete(legId) : this.#open.has(legId);
+  onLeg({ kind, legId }: LegEvent): void {
+    if (kind === 'ended') this.#open.delete(legId);
   }
 
   /**
@@ -42,9 +40,10 @@ export class DelayedOffers {
    * @param localAddress The local address that the caller dialled.
    */
   async answer(leg: MediaLeg, profile: MediaProfile, localAddress: string): Promise<DelayedOffer> {
-    const { media, signalling, log } = this.#options;
+    const { legs, media, signalling, log } = this.#options;
     const { legTag: legId, mediaCallId } = leg;
     this.#open.add(legId);
+    legs.claim(legId, this);
     let outcome: DelayedOffer = { kind: 'abandoned' };
     try {
       const offer = await this.#tryRelay(leg, () => media.offerAlone(leg, profile));
@@ -60,6 +59,7 @@ export class DelayedOffers {
       signalling.refuse(legId, outcome.status);
     } finally {
       this.#open.delete(legId);
+      legs.release(legId, this);
     }
     signalling.end(legId);
     await media.close(mediaCallId).catch(() => undefined);

@@ -105,7 +105,7 @@ export class AddressOwnership {
           onHolder(holding);
         }
       } catch (error) {
-        log.debug({ err: error }, 'the generation is not known anew');
+        log.debug({ err: error }, 'failed to read service address ownership');
       }
       await clock.sleep(POLL_INTERVAL_MS);
     }

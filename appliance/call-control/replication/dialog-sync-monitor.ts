@@ -48,7 +48,7 @@ export class DialogSyncMonitor {
   /** Polls the engine once. Never rejects. */
   async poll(): Promise<void> {
     const { ask, clock } = this.#options;
-    // An unresponsive engine says nothing about the partner; that condition is reported by `CallControl.isEngineConnected`.
+    // An unresponsive engine says nothing about the partner; that condition is reported by `EngineStatus`.
     const isHeld = await ask().then(readHeld, () => undefined);
     if (isHeld === undefined) this.#copies = undefined;
     else if (isHeld !== this.#copies?.isHeld) this.#copies = { isHeld, sinceWallMs: clock.wallMs() };

@@ -1,7 +1,8 @@
 /** Connects the SRTP counter sync to the call records of both nodes' rtpengine instances. */
 import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
 import { findPartner, relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
-import type { CallControl } from '../call-control.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { Partner } from './partner-sync.js';
 import { SrtpCounterSync, type SrtpCounterSyncOptions } from './srtp-counter-sync.js';
 
 const LOOPBACK = '127.0.0.1';
@@ -10,7 +11,7 @@ interface OpenSrtpSyncOptions
   extends Pick<SrtpCounterSyncOptions, 'media' | 'clock' | 'log'>, Pick<RelayRecordsOptions, 'access'> {
   readonly site: Site;
   readonly node: string;
-  readonly control: Pick<CallControl, 'calls' | 'partner'>;
+  readonly control: { readonly calls: Pick<CallRegistry, 'states'>; readonly partner: Pick<Partner, 'isUp'> };
   readonly partner: RelayRecords | undefined;
 }
 
@@ -51,7 +52,7 @@ export function openSrtpSync({
     own,
     partner,
     media,
-    calls: () => control.calls,
+    calls: () => control.calls.states,
     isPartnerUp: () => control.partner.isUp,
   });
   void own.open();

@@ -204,7 +204,7 @@ export class Partner {
   onMessage(value: Readonly<Record<string, unknown>>): void {
     const message = readPartnerMessage(value);
     if (message === undefined)
-      this.#options.log.debug({ kind: value['kind'] }, 'the partner says what is not known here');
+      this.#options.log.debug({ kind: value['kind'] }, 'ignoring an unrecognised partner message');
     else this.#handleMessage(message);
   }
 
@@ -345,10 +345,7 @@ export class Partner {
     try {
       this.send(await this.#buildResponse(question));
     } catch (error) {
-      this.#options.log.error(
-        { err: error, asked: question.kind },
-        'what the partner asked for was not done',
-      );
+      this.#options.log.error({ err: error, asked: question.kind }, 'failed to handle a partner request');
       if (question.kind === 'requestLeg') this.send({ kind: 'givenLeg', id: question.id });
     }
   }

@@ -111,10 +111,10 @@ export class SrtpCounterSync {
       if (undecided.length > 0)
         log.info(
           { mediaCallIds: idsOf(undecided) },
-          'encrypted calls keep their keys, a party sends nothing',
+          'SRTP counters cannot be verified because a party sends no RTP; keeping the keys',
         );
     } catch (error) {
-      log.warn({ err: error }, 'how far encrypted calls are is not known, they get fresh keys');
+      log.warn({ err: error }, 'failed to compare SRTP counters; rekeying');
       onLost(new Set(idsOf(undecided)));
     }
   }
@@ -172,7 +172,7 @@ export class SrtpCounterSync {
         this.#syncedMs.set(call.mediaCallId, clock.monotonicMs());
       }
     } catch (error) {
-      log.debug({ err: error }, 'the partner does not know how far encrypted calls are');
+      log.debug({ err: error }, 'failed to replicate SRTP counters to the partner');
     }
   }
 
@@ -198,7 +198,7 @@ export class SrtpCounterSync {
       await media.persistCall(mediaCallId);
       return true;
     } catch (error) {
-      log.debug({ err: error, mediaCallId }, 'the relay has not written down how far a call is');
+      log.debug({ err: error, mediaCallId }, 'rtpengine failed to save the SRTP counters of a call');
       return false;
     }
   }

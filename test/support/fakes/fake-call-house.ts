@@ -1,6 +1,6 @@
 /** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
 import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
-import type { CallHouse } from '../../../appliance/call-control/calls/call-session.js';
+import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
 
 export const noopSignalling: SignallingPort = {
   ringBack: () => undefined,
@@ -28,7 +28,7 @@ export const noopSignalling: SignallingPort = {
   probe: () => Promise.resolve({ status: 200, isUntrusted: false }),
 };
 
-export const quietHouse: CallHouse = {
+export const quietHouse: CallServices = {
   findRoute: () => undefined,
   enqueue: () => undefined,
   leaveQueue: () => undefined,

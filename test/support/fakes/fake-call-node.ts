@@ -2,7 +2,7 @@
  * Runs real call control with fake SIP, rtpengine and live state. SIP commands are recorded, and no leg answers until
  * the test makes it. Two instances can be connected as partners.
  */
-import { CallControl } from '../../../appliance/call-control/call-control.js';
+import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
 import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type {
   Notice,
@@ -29,7 +29,7 @@ const SERVICE_ADDRESSES = new Map([
 const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export class FakeCallNode {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly facts: FakeLiveRecords;
   /** The SIP commands issued, such as `INVITE <leg>`, `200 <leg>` and `end <leg>`. */
   readonly said: string[] = [];
@@ -71,7 +71,7 @@ export class FakeCallNode {
     const { telephony, routing } = documents;
     const partner = id === 'a' ? 'b' : 'a';
     const isLinked = (): boolean => this.#partner !== undefined;
-    this.control = new CallControl({
+    this.control = composeCallControl({
       node: id,
       isStandby: false,
       serviceAddresses: SERVICE_ADDRESSES,
@@ -138,7 +138,7 @@ export class FakeCallNode {
    */
   register(extension: string, sipCallId = extension, aor = extension): number {
     const contact = { uri: `sip:${extension}@10.77.0.100`, expiresSeconds: 3600 };
-    const answer = this.control.onRegister({
+    const answer = this.control.sip.onRegister({
       user: extension,
       aor,
       isRemoveAll: false,
@@ -159,7 +159,7 @@ export class FakeCallNode {
    */
   calls(from: string, dialled: string, home = this.#id, sdp = 'offer'): string {
     const sipCallId = `${from} ${String(this.#clock.monotonicMs())}`;
-    const callId = this.control.callIdFor(sipCallId, false);
+    const callId = this.control.sip.callIdFor(sipCallId, false);
     this.receiveInvite(callId, sipCallId, from, dialled, home, sdp);
     return callId;
   }
@@ -174,7 +174,7 @@ export class FakeCallNode {
     sdp = 'offer',
   ): void {
     const user = documents.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
-    this.control.onIncoming({
+    this.control.sip.onIncoming({
       callId,
       sipCallId,
       legId: `${callId}-0`,
@@ -193,7 +193,7 @@ export class FakeCallNode {
   }
 
   answers(legId: string): void {
-    this.control.onLeg({ kind: 'answered', legId, sdp: 'answer' });
+    this.control.sip.onLeg({ kind: 'answered', legId, sdp: 'answer' });
   }
 
   #send(message: PartnerMessage): boolean {
@@ -250,7 +250,7 @@ export class FakeCallNode {
       forgetSubscriptions: () => undefined,
       adoptLegs: () => Promise.resolve(new Set()),
       findReplaced: ({ sipCallId }) =>
-        this.control.calls.find((call) => call.sipCallId === sipCallId)?.caller.legId,
+        this.control.calls.states.find((call) => call.sipCallId === sipCallId)?.caller.legId,
       readLeg: () => Promise.resolve({}),
       takeLeg: () => Promise.resolve(),
       giveLeg: () => undefined,
@@ -277,7 +277,7 @@ export class FakeCallNode {
       joinTo: sdp,
       renew: sdp,
       answerAlone: ({ legTag: legId }) => {
-        if (this.isHasty) this.control.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+        if (this.isHasty) this.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
         return sdp().then(() => undefined);
       },
       unblock: done,

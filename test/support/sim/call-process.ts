@@ -3,7 +3,8 @@
  * appliance/main.ts.
  */
 import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
-import { CallControl } from '../../../appliance/call-control/call-control.js';
+import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
+import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
 import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
 import {
@@ -47,8 +48,8 @@ export interface CallProcessOptions {
   readonly holders: () => readonly Holding[];
   /** Closes the CDRs of calls that were not recovered. */
   readonly closeOrphans: (livesOn: ReadonlySet<string>) => readonly string[];
-  /** Wraps call control as the takeover sees it, so that a test can disable a continuity rule. */
-  readonly disguise?: (control: CallControl) => CallControl;
+  /** Wraps call recovery as the takeover sees it, so that a test can disable a continuity rule. */
+  readonly disguise?: (recovery: CallRecovery) => CallRecovery;
 }
 
 /** A model of rtpengine: the parties of each media session. It has no DTMF and no codec negotiation. */
@@ -114,7 +115,7 @@ function dispatchOf({ telephony, routing }: CallConfigs) {
 }
 
 export class CallProcess {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly #options: CallProcessOptions;
   /** Media session IDs of this process's calls. */
   readonly #media = new Set<string>();
@@ -122,7 +123,7 @@ export class CallProcess {
   constructor(options: CallProcessOptions) {
     this.#options = options;
     const { node, partner, documents, link, clock, rng, facts, observer } = options;
-    this.control = new CallControl({
+    this.control = composeCallControl({
       node,
       partner: { id: partner, link },
       serviceAddresses: options.serviceAddresses,
@@ -151,7 +152,7 @@ export class CallProcess {
   endSilentMedia(isHeard: (name: string) => boolean): void {
     for (const mediaCallId of this.#media)
       if (![...(this.#options.relay.get(mediaCallId) ?? [])].some(isHeard))
-        this.control.onMedia({ kind: 'lost', mediaCallId });
+        this.control.legs.onMedia({ kind: 'lost', mediaCallId });
   }
 
   async run(): Promise<void> {
@@ -167,13 +168,13 @@ export class CallProcess {
       holdings: () => Promise.resolve(this.#options.holders()),
     });
     await past;
-    signalling.start(control);
+    signalling.start(control.sip);
     const adopted = past.then((known) =>
       adoptCalls(known, { control, signalling, clock, log, homes: known.homes, moved: known.outdated.calls }),
     );
     const takeover = new Takeover({
       node,
-      control: disguise?.(control) ?? control,
+      control: { ...control, recovery: disguise?.(control.recovery) ?? control.recovery },
       signalling,
       engine,
       facts,

@@ -3,7 +3,7 @@
  * are injected. Then all faults are repaired, and the remaining callers must be served.
  */
 import { openSeat } from '../../../appliance/call-control/agents/model/agent-state.js';
-import type { CallControl } from '../../../appliance/call-control/call-control.js';
+import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
@@ -174,7 +174,7 @@ export interface PairDayOptions {
   /** Allows one of the `HARD_FAULTS`. */
   readonly isHard?: boolean;
   /** Wraps call control as the takeover sees it, so that a test can disable a continuity rule. */
-  readonly disguise?: (control: CallControl) => CallControl;
+  readonly disguise?: (recovery: CallRecovery) => CallRecovery;
 }
 
 export class PairDay {
@@ -262,7 +262,7 @@ export class PairDay {
    */
   #isAsked({ name }: Patient): boolean {
     return NODES.some((node) =>
-      Object.values(this.model.controlOf(node)?.queue.entries ?? {}).some(
+      Object.values(this.model.controlOf(node)?.acd.state.entries ?? {}).some(
         ({ callId, skippedUntil }) =>
           this.#callers.get(callId) === name && Object.keys(skippedUntil).length > 0,
       ),
@@ -467,8 +467,8 @@ export class PairDay {
     for (const node of NODES) {
       const control = model.controlOf(node);
       const left = {
-        calls: control?.calls.map(({ callId, name }) => `${callId} ${name}`) ?? [],
-        places: Object.keys(control?.queue.entries ?? {}),
+        calls: control?.calls.states.map(({ callId, name }) => `${callId} ${name}`) ?? [],
+        places: Object.keys(control?.acd.state.entries ?? {}),
         facts: [...model.recordsOf(node, 'call'), ...model.recordsOf(node, 'queueEntry')],
         seats: (control?.seats.list() ?? [])
           .filter(({ extension, state }) => EXTENSIONS.includes(extension) && state !== 'ready')

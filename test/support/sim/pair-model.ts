@@ -2,7 +2,8 @@
  * Simulates a two-node site on one fake clock. VRRP, live state, SIP and the call link are models; all decisions about
  * calls are made by the product's real code. The test injects the faults.
  */
-import type { CallControl } from '../../../appliance/call-control/call-control.js';
+import type { CallControlParts } from '../../../appliance/call-control/compose.js';
+import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
@@ -55,7 +56,7 @@ export interface PairModelOptions {
   /** Returns true if the party that sent this SDP is still on the line. */
   readonly isSpeaking: (name: string) => boolean;
   readonly observer: PairObserver;
-  readonly disguise?: (control: CallControl) => CallControl;
+  readonly disguise?: (recovery: CallRecovery) => CallRecovery;
 }
 
 class SiteNode {
@@ -128,7 +129,7 @@ export class PairModel {
     }
   }
 
-  controlOf(node: NodeId): CallControl | undefined {
+  controlOf(node: NodeId): CallControlParts | undefined {
     return this.#nodes[node].process?.control;
   }
 

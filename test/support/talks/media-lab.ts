@@ -12,7 +12,8 @@ import type { SignallingPort } from '../../../appliance/call-control/ports/signa
 import { openCall } from '../../../appliance/call-control/calls/model/next-call-state.js';
 import { RtpengineMedia } from '../../../appliance/call-control/media/rtpengine-media.js';
 import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
-import { CallSession, type CallHouse } from '../../../appliance/call-control/calls/call-session.js';
+import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
+import { CallSession } from '../../../appliance/call-control/calls/call-session.js';
 import { signallingErrors } from '../../../appliance/call-control/signalling/errors.js';
 import { RealClock, type Timer } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
@@ -205,7 +206,7 @@ export class MediaLab {
     return line;
   }
 
-  #house(grant: (offerId: string, seatId: string) => void): CallHouse {
+  #house(grant: (offerId: string, seatId: string) => void): CallServices {
     return {
       ...quietHouse,
       findRoute: (target: Target) => {

@@ -19,7 +19,7 @@ const SOON_MS = 200;
 const HOUR_MS = 3_600_000;
 
 function logIn(node: FakeCallNode, extension: string, agentId: string, pin = examplePin(agentId)) {
-  return node.control.command(`seat-${extension}`, { kind: 'login', agentId, pin });
+  return node.control.phones.command(`seat-${extension}`, { kind: 'login', agentId, pin });
 }
 
 /** Opens two linked nodes with a registered phone each: seat 8005 on a and 8006 on b. */
@@ -52,29 +52,29 @@ spec('BLF', (it) => {
       await clock.advance(SOON_MS);
       return /<state>(\w+)</.exec(a.notices.get('lamp')?.body ?? '')?.[1] ?? 'none';
     };
-    a.control.onSubscribed('lamp', '8006', 'dialog', false);
+    a.control.sip.onSubscribed('lamp', '8006', 'dialog', false);
     assert.is(await lamp(), 'terminated');
     const callId = b.calls(PATIENT, MAIN);
     assert.is(await lamp(), 'early');
     b.answers(`${callId}-1`);
     assert.is(await lamp(), 'confirmed');
-    b.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     assert.is(await lamp(), 'terminated');
   });
 
   it('is correct after a call ended while the SIP engine was unavailable', async () => {
     const { clock, a } = await openPair();
     await logIn(a, '8005', '1005');
-    a.control.onEngine(true);
-    a.control.onSubscribed('lamp', '8005', 'dialog', false);
+    a.control.sip.onEngine(true);
+    a.control.sip.onSubscribed('lamp', '8005', 'dialog', false);
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
-    a.control.onEngine(false);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onEngine(false);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     await clock.advance(SOON_MS);
     // The NOTIFY was lost because the engine was unavailable.
     a.notices.clear();
-    a.control.onEngine(true);
+    a.control.sip.onEngine(true);
     await clock.advance(1000);
     assert.match(a.notices.get('lamp')?.body ?? '', /state="full"/);
     assert.not.match(a.notices.get('lamp')?.body ?? '', /early|confirmed/);
@@ -83,7 +83,7 @@ spec('BLF', (it) => {
   it('is correct after the link was cut while the seat was ringing', async () => {
     const { clock, a, b } = await openPair();
     await logIn(b, '8006', '1006');
-    a.control.onSubscribed('lamp', '8006', 'dialog', false);
+    a.control.sip.onSubscribed('lamp', '8006', 'dialog', false);
     const isLit = (): boolean => a.notices.get('lamp')?.body.includes('early') === true;
     b.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
@@ -169,7 +169,7 @@ spec('a call offered to an unplugged phone', (it) => {
     }
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'unheard', legId: `${callId}-1` });
+    a.control.sip.onLeg({ kind: 'unheard', legId: `${callId}-1` });
     await clock.advance(SOON_MS);
     return { clock, a, callId };
   }
@@ -185,7 +185,7 @@ spec('a call offered to an unplugged phone', (it) => {
     const { clock, a, callId } = await openRing();
     a.answers(`${callId}-1`);
     await clock.advance(SOON_MS);
-    assert.is(a.control.calls[0]?.name, 'talking');
+    assert.is(a.control.calls.states[0]?.name, 'talking');
   });
 });
 
@@ -225,14 +225,14 @@ spec('an agent who goes ready by feature code', (it) => {
       const pair = await openPair();
       const { clock, a } = pair;
       await logIn(a, '8005', '1005');
-      await a.control.command('seat-8005', { kind: 'notReady', reason: '' });
+      await a.control.phones.command('seat-8005', { kind: 'notReady', reason: '' });
       const callId = a.calls(PATIENT, MAIN);
       await clock.advance(SOON_MS);
       const dialled = pair[node].calls('8005', '*13');
       await clock.advance(SOON_MS);
       assert.is(a.control.seats.list().find(({ extension }) => extension === '8005')?.state, 'ready');
       assert.not.ok(a.said.includes(`INVITE ${callId}-1`), 'the agent is still hearing the confirmation');
-      pair[node].control.onLeg({ kind: 'ended', legId: `${dialled}-0`, cause: 'hung up' });
+      pair[node].control.sip.onLeg({ kind: 'ended', legId: `${dialled}-0`, cause: 'hung up' });
       await clock.advance(SOON_MS);
       assert.ok(a.said.includes(`INVITE ${callId}-1`));
     });
@@ -295,8 +295,8 @@ spec('a seat that is in a call', (it) => {
 
   it('stays busy while the call is moving to the partner', async () => {
     const { clock, a, state } = await openConnectedCall('a', 'b');
-    a.control.handOff('b', clock.sleep(5000));
-    a.control.settleSeats();
+    a.control.recovery.handOff('b', clock.sleep(5000));
+    a.control.recovery.settleSeats();
     assert.is(state(), 'talking');
     await clock.advance(6000);
     assert.is(state(), 'ready', 'the partner does not have the call');
@@ -304,12 +304,14 @@ spec('a seat that is in a call', (it) => {
 
   it("keeps the handed-off call's media while the address is moving back", async () => {
     const { clock, a } = await openConnectedCall('a', 'a');
-    const mediaCallIds = a.control.handOff('a', clock.sleep(5000)).map(({ mediaCallId }) => mediaCallId);
+    const mediaCallIds = a.control.recovery
+      .handOff('a', clock.sleep(5000))
+      .map(({ mediaCallId }) => mediaCallId);
     await clock.advance(4900);
-    a.control.holdSeats('address a');
+    a.control.recovery.holdSeats('address a');
     await clock.advance(4000);
     assert.equal(a.givenBack, []);
-    a.control.releaseSeats('address a');
+    a.control.recovery.releaseSeats('address a');
     await clock.advance(2000);
     assert.is(mediaCallIds.length, 1);
     assert.equal(a.givenBack, mediaCallIds, 'the call did not return with the address');
@@ -317,12 +319,12 @@ spec('a seat that is in a call', (it) => {
 
   it('stays busy while the call is moving here and the partner no longer reports it', async () => {
     const { clock, a, b, state } = await openConnectedCall('b', 'b');
-    a.control.holdSeats('address b');
-    b.control.handOff('b', clock.sleep(5000));
+    a.control.recovery.holdSeats('address b');
+    b.control.recovery.handOff('b', clock.sleep(5000));
     b.control.partner.publishAll();
     await clock.advance(SOON_MS);
     assert.is(state(), 'talking');
-    a.control.releaseSeats('address b');
+    a.control.recovery.releaseSeats('address b');
     b.control.partner.publishAll();
     await clock.advance(SOON_MS);
     assert.is(state(), 'ready', 'the call did not arrive');
@@ -331,7 +333,7 @@ spec('a seat that is in a call', (it) => {
   it('is freed when the link returns if its handed-off call ended during the partition', async () => {
     const { clock, a, b, state } = await openConnectedCall('a', 'b');
     a.disconnect();
-    a.control.handOff('b', clock.sleep(5000));
+    a.control.recovery.handOff('b', clock.sleep(5000));
     await clock.advance(10_000);
     assert.is(state(), 'talking', 'it is unknown whether the call is still active');
     a.connect(b);
@@ -348,8 +350,8 @@ spec('an internal error', (it) => {
     b.control.tests.claims = () => {
       throw new TypeError('a fault');
     };
-    const [sipCallId = ''] = a.control.calls.map((call) => call.sipCallId);
-    assert.is(b.control.callIdFor(sipCallId, false), callId);
+    const [sipCallId = ''] = a.control.calls.states.map((call) => call.sipCallId);
+    assert.is(b.control.sip.callIdFor(sipCallId, false), callId);
     b.receiveInvite(callId, sipCallId, PATIENT, EMERGENCY);
     await clock.advance(1000);
     assert.equal(b.said, [`500 ${callId}-0`, `end ${callId}-0`]);
@@ -361,14 +363,14 @@ spec("an INVITE that arrives before the partner's call state", (it) => {
     const clock = new FakeClock();
     const [a, b] = [new FakeCallNode('a', clock), new FakeCallNode('b', clock)];
     const before = a.calls(PATIENT, MAIN);
-    const [left] = a.control.calls;
+    const [left] = a.control.calls.states;
     assert.ok(left);
-    const callId = b.control.callIdFor(left.sipCallId, false);
+    const callId = b.control.sip.callIdFor(left.sipCallId, false);
     b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
     await clock.advance(SOON_MS);
-    b.control.expect([left], new Map());
+    b.control.recovery.expect([left], new Map());
     assert.equal(
-      b.control.calls.map((call) => call.callId),
+      b.control.calls.states.map((call) => call.callId),
       [callId],
     );
     assert.equal([...b.records], [[before, 'transferred']]);
@@ -380,15 +382,15 @@ spec("an INVITE that arrives before the partner's call state", (it) => {
       await logIn(b, '8006', '1006');
       const callId = a.calls(PATIENT, MAIN);
       await clock.advance(SOON_MS);
-      const [left] = a.control.calls;
+      const [left] = a.control.calls.states;
       assert.ok(left);
       a.disconnect();
       b.said.length = 0;
       b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
-      b.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
-      if (areFactsRead) b.control.expect([left], new Map());
+      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
+      if (areFactsRead) b.control.recovery.expect([left], new Map());
       await clock.advance(1000);
-      assert.equal(b.control.calls, []);
+      assert.equal(b.control.calls.states, []);
       assert.not.match(b.said.join(), /INVITE/);
       assert.equal([...b.records], areFactsRead ? [[callId, 'abandoned']] : []);
     }
@@ -407,7 +409,7 @@ spec('a clock step of several hours', (it) => {
       clock.jumpWall(byMs);
       a.control.onClockSet(byMs);
       await clock.advance(500);
-      const isExternalRinging = () => a.control.queue.entries[emergency]?.emergency?.isExternalRinging;
+      const isExternalRinging = () => a.control.acd.state.entries[emergency]?.emergency?.isExternalRinging;
       assert.is(isExternalRinging(), false);
       assert.ok(a.control.seats.list().find(({ extension }) => extension === '8005')?.isReachable);
       await clock.advance(60_000);
@@ -427,16 +429,16 @@ spec('handling times', (it) => {
     await clock.advance(SOON_MS);
     a.answers(`${callId}-1`);
     await clock.advance(60_000);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     await clock.advance(SOON_MS);
-    const learned = a.control.queue.handling;
+    const learned = a.control.acd.state.handling;
     assert.is(Object.keys(learned).length, 1);
-    assert.equal(b.control.queue.handling, learned);
+    assert.equal(b.control.acd.state.handling, learned);
     a.disconnect();
     const next = new FakeCallNode('a', clock, a.facts);
     next.connect(b);
     await clock.advance(SOON_MS);
-    assert.equal(next.control.queue.handling, learned);
+    assert.equal(next.control.acd.state.handling, learned);
   });
 });
 
@@ -455,7 +457,7 @@ spec('undoing an emergency', (it) => {
       holdings: () => Promise.resolve([]),
       log: openLog({ name: 'test', level: 'silent' }),
     });
-    next.control.expect(calls, entries);
+    next.control.recovery.expect(calls, entries);
     assert.ok(next.control.triggers.undo(callId));
     assert.equal(next.undone, [`trigger of ${callId}`]);
   });
@@ -466,7 +468,7 @@ spec('undoing an emergency', (it) => {
     await clock.advance(SOON_MS);
     assert.ok(a.control.triggers.undo(callId));
     assert.equal(
-      a.control.waiting.map(({ departmentId, emergency }) => [departmentId, emergency]),
+      a.control.queue.waiting.map(({ departmentId, emergency }) => [departmentId, emergency]),
       [['reception', undefined]],
     );
   });
@@ -480,7 +482,7 @@ spec('a call that a keyword moved to another department', (it) => {
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
     const places = (): readonly unknown[] =>
-      a.control.waiting.map(({ departmentId, arrivedWallMs }) => [departmentId, arrivedWallMs]);
+      a.control.queue.waiting.map(({ departmentId, arrivedWallMs }) => [departmentId, arrivedWallMs]);
     const before = places();
     for (const text of ['发烧', '发烧'])
       assert.is(a.control.triggers.trigger(callId, typed(text))?.outcome, 'done');
@@ -493,7 +495,7 @@ spec('a call that a keyword moved to another department', (it) => {
 
 spec('escalating a call to an emergency', (it) => {
   const describeCalls = ({ control }: FakeCallNode): readonly unknown[] =>
-    control.calls.map(({ name, isEmergency, place }) => [name, isEmergency, place?.trigger]);
+    control.calls.states.map(({ name, isEmergency, place }) => [name, isEmergency, place?.trigger]);
 
   it('leaves the patient with an agent at an emergency seat', async () => {
     const { clock, a } = await openPair();
@@ -521,9 +523,9 @@ spec('escalating a call to an emergency', (it) => {
   it('does not wait for the target of a pending transfer', async () => {
     const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
-    a.control.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
+    a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'key', legId: `${callId}-0`, key: '1' });
+    a.control.sip.onLeg({ kind: 'key', legId: `${callId}-0`, key: '1' });
     assert.equal(describeCalls(a), [['seeking', false, 'key 1']]);
     for (const legId of [`${callId}-1`, `${callId}-2`]) assert.ok(a.said.includes(`end ${legId}`), legId);
   });
@@ -533,7 +535,7 @@ spec('escalating a call to an emergency', (it) => {
     const a = new FakeCallNode('a', clock);
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(5000);
-    assert.ok(a.control.calls[0]?.caller.isAnswered);
+    assert.ok(a.control.calls.states[0]?.caller.isAnswered);
     const next = new FakeCallNode('a', clock, a.facts);
     const { calls, entries } = await restoreLiveState({
       node: 'a',
@@ -543,10 +545,10 @@ spec('escalating a call to an emergency', (it) => {
       holdings: () => Promise.resolve([]),
       log: openLog({ name: 'test', level: 'silent' }),
     });
-    next.control.expect(calls, entries);
+    next.control.recovery.expect(calls, entries);
     assert.is(next.control.triggers.trigger(callId, typed('胸痛'))?.outcome, 'done');
-    next.control.resumeExpected(new Set([`${callId}-0`]), true);
-    assert.is(next.control.waiting[0]?.emergency?.trigger, 'text 胸痛');
+    next.control.recovery.resumeExpected(new Set([`${callId}-0`]), true);
+    assert.is(next.control.queue.waiting[0]?.emergency?.trigger, 'text 胸痛');
   });
 });
 
@@ -585,7 +587,7 @@ spec('a seat that answered while the caller still hears ringback', (it) => {
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
     a.answers(`${callId}-1`);
-    const [before] = a.control.calls;
+    const [before] = a.control.calls.states;
     assert.equal([before?.name, before?.caller.isAnswered], ['connecting', false]);
     const next = new FakeCallNode('a', clock, a.facts);
     const { calls, entries } = await restoreLiveState({
@@ -596,11 +598,11 @@ spec('a seat that answered while the caller still hears ringback', (it) => {
       holdings: () => Promise.resolve([]),
       log: openLog({ name: 'test', level: 'silent' }),
     });
-    next.control.expect(calls, entries);
+    next.control.recovery.expect(calls, entries);
     next.receiveInvite(callId, before?.sipCallId ?? '', PATIENT, EMERGENCY);
-    next.control.resumeExpected(new Set(isThere ? [`${callId}-1`] : []), true);
+    next.control.recovery.resumeExpected(new Set(isThere ? [`${callId}-1`] : []), true);
     await clock.advance(SOON_MS);
-    return next.control.calls.map(({ name, other }) => [name, other?.legId === `${callId}-1`]);
+    return next.control.calls.states.map(({ name, other }) => [name, other?.legId === `${callId}-1`]);
   }
 
   it('is bridged with the caller after a crash at that moment', async () => {
@@ -615,14 +617,14 @@ spec('a seat that answered while the caller still hears ringback', (it) => {
 spec('an external caller connected to an agent', (it) => {
   it('has carrier credentials on the trunk leg only', async () => {
     const { a, callId } = await openConnectedCall();
-    const names = ['0', '1', '2'].map((leg) => a.control.credentialsFor(`${callId}-${leg}`)?.username);
+    const names = ['0', '1', '2'].map((leg) => a.control.sip.credentialsFor(`${callId}-${leg}`)?.username);
     assert.equal(names, ['main', undefined, undefined]);
   });
 
   it('cannot transfer the call, but the agent can', async () => {
     const { a, callId } = await openConnectedCall();
     const refer = (leg: string): number =>
-      a.control.onReferral(`${callId}-${leg}`, { number: `0${OTHER}`, replaced: undefined });
+      a.control.sip.onReferral(`${callId}-${leg}`, { number: `0${OTHER}`, replaced: undefined });
     assert.equal([refer('0'), refer('1')], [403, 202]);
   });
 });
@@ -637,11 +639,11 @@ spec('INVITE with Replaces (RFC 3891)', (it) => {
       await clock.advance(SOON_MS);
       return a.said.at(-1)?.replace(refusedId, 'c');
     };
-    assert.is(await answer(a.control.calls[0]?.sipCallId), '488 c-0');
+    assert.is(await answer(a.control.calls.states[0]?.sipCallId), '488 c-0');
     assert.is(await answer('another'), '481 c-0');
     const patientId = a.calls(OTHER, MAIN);
     assert.equal(
-      a.control.calls.map((call) => call.callId),
+      a.control.calls.states.map((call) => call.callId),
       [callId, patientId],
     );
   });
@@ -653,12 +655,15 @@ spec('a transfer to a colleague who is still ringing', (it) => {
     a.register('8006');
     a.calls('8005', '8006');
     await clock.advance(SOON_MS);
-    const { sipCallId = '' } = a.control.calls.find(({ dialled }) => dialled === '8006') ?? {};
+    const { sipCallId = '' } = a.control.calls.states.find(({ dialled }) => dialled === '8006') ?? {};
     const replaced = { sipCallId, toTag: 'to', fromTag: 'from' };
-    assert.is(a.control.onReferral(`${callId}-1`, { number: '8006', replaced }), 202);
+    assert.is(a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced }), 202);
     await clock.advance(SOON_MS);
     assert.equal(
-      a.control.calls.map((call) => [call.callId, Object.values(call.ringing).map(({ target }) => target)]),
+      a.control.calls.states.map((call) => [
+        call.callId,
+        Object.values(call.ringing).map(({ target }) => target),
+      ]),
       [[callId, [{ kind: 'seat', seatId: 'seat-8006' }]]],
     );
   });
@@ -669,13 +674,13 @@ spec('a transfer to a department that the agent has called', (it) => {
     const { clock, a, callId } = await openConnectedCall();
     const askedId = a.calls('8005', COMPLAINTS);
     await clock.advance(5000);
-    const asked = a.control.calls.find((call) => call.callId === askedId);
+    const asked = a.control.calls.states.find((call) => call.callId === askedId);
     assert.equal([asked?.name, asked?.caller.isAnswered], ['seeking', true]);
     const replaced = { sipCallId: asked?.sipCallId ?? '', toTag: 'to', fromTag: 'from' };
-    assert.is(a.control.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced }), 202);
+    assert.is(a.control.sip.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced }), 202);
     await clock.advance(SOON_MS);
     assert.equal(
-      a.control.calls.map((call) => [call.callId, call.place?.departmentId]),
+      a.control.calls.states.map((call) => [call.callId, call.place?.departmentId]),
       [[callId, 'complaints']],
     );
   });
@@ -697,22 +702,22 @@ spec('transferring an emergency call', (it) => {
   it('uses the reserved lines for an external target', async () => {
     const { clock, a, callId } = await openEmergency();
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
-    a.control.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
+    a.control.sip.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
     await clock.advance(SOON_MS);
     assert.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
   });
 
   it('escalates again instead of ending the call if the department does not answer', async () => {
     const { clock, a, callId } = await openEmergency();
-    a.control.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced: undefined });
+    a.control.sip.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced: undefined });
     await clock.advance(SOON_MS);
     const triggers = async (afterMs: number): Promise<readonly (string | undefined)[]> => {
       await clock.advance(afterMs);
-      return a.control.calls.map(({ place }) => place?.trigger);
+      return a.control.calls.states.map(({ place }) => place?.trigger);
     };
     assert.equal(await triggers(SOON_MS), [undefined]);
     assert.equal(await triggers(HOUR_MS), ['transferFailed']);
-    assert.ok(a.control.waiting[0]?.emergency);
+    assert.ok(a.control.queue.waiting[0]?.emergency);
   });
 });
 
@@ -723,13 +728,13 @@ spec('a transfer that the target does not answer', (it) => {
   ): Promise<readonly [string | undefined, number]> {
     const { clock, a, callId } = await openConnectedCall();
     a.register('8003');
-    assert.is(a.control.onReferral(`${callId}-1`, { number: '8003', replaced: undefined }), 202);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'hung up' });
+    assert.is(a.control.sip.onReferral(`${callId}-1`, { number: '8003', replaced: undefined }), 202);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'hung up' });
     await clock.advance(SOON_MS);
     await meanwhile(a);
-    a.control.onLeg({ kind: 'failed', legId: `${callId}-2`, status: 480 });
+    a.control.sip.onLeg({ kind: 'failed', legId: `${callId}-2`, status: 480 });
     await clock.advance(SOON_MS);
-    return [a.addresses.get(`${callId}-3`), a.control.waiting.length];
+    return [a.addresses.get(`${callId}-3`), a.control.queue.waiting.length];
   }
 
   it('recalls the transferor', async () => {
@@ -737,9 +742,12 @@ spec('a transfer that the target does not answer', (it) => {
   });
 
   it('re-enqueues the patient immediately if the transferor is logged out or busy', async () => {
-    assert.equal(await sendInVain((a) => a.control.command('seat-8005', { kind: 'logout' })), [undefined, 1]);
+    assert.equal(await sendInVain((a) => a.control.phones.command('seat-8005', { kind: 'logout' })), [
+      undefined,
+      1,
+    ]);
     const talks = (a: FakeCallNode): void => {
-      a.control.seatBusy('seat-8005', 'another');
+      a.control.seats.callBegan('seat-8005', 'another');
     };
     assert.equal(await sendInVain(talks), [undefined, 1]);
   });
@@ -747,7 +755,7 @@ spec('a transfer that the target does not answer', (it) => {
 
 spec('a phone that forwards its calls', (it) => {
   const forwards = (node: FakeCallNode, legId: string, forwardTo: string): void => {
-    node.control.onLeg({ kind: 'failed', legId, status: 302, forwardTo });
+    node.control.sip.onLeg({ kind: 'failed', legId, status: 302, forwardTo });
   };
 
   it('forwards an internal call once but not a second time', async () => {
@@ -771,7 +779,7 @@ spec('a phone that forwards its calls', (it) => {
     await clock.advance(SOON_MS);
     forwards(a, `${callId}-1`, COMPLAINTS);
     assert.equal(
-      a.control.calls.map(({ place }) => place?.departmentId),
+      a.control.calls.states.map(({ place }) => place?.departmentId),
       ['complaints'],
     );
   });
@@ -807,7 +815,7 @@ spec("an agent's phone that loses power during a call", (it) => {
   it('has its patient offered to a colleague', async () => {
     const { clock, a, b, callId } = await openConnectedCall();
     await logIn(b, '8006', '1006');
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'forgotten', isLost: true });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'forgotten', isLost: true });
     await clock.advance(SOON_MS);
     assert.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
     assert.not.ok(a.said.includes(`end ${callId}-0`));
@@ -823,8 +831,8 @@ spec('a patient whose call is dropped', (it) => {
     const { clock, a, callId } = await openConnectedCall();
     a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost });
-    return a.control.waiting.map(
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost });
+    return a.control.queue.waiting.map(
       ({ callback }) => `${callback?.number ?? 'on the line'} ${callback?.reason ?? ''}`,
     );
   }
@@ -843,10 +851,10 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
-    assert.is(a.control.waiting[0]?.callback?.number, PATIENT);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    assert.is(a.control.queue.waiting[0]?.callback?.number, PATIENT);
     const again = a.calls(PATIENT, MAIN);
-    const [entry, ...others] = a.control.waiting;
+    const [entry, ...others] = a.control.queue.waiting;
     assert.equal([entry?.callId, entry?.emergency?.trigger, others], [again, `number ${EMERGENCY}`, []]);
   });
 
@@ -854,7 +862,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     a.control.lines.isFull = () => true;
     const [other, again] = [a.calls(OTHER, MAIN), a.calls(PATIENT, MAIN)];
     await clock.advance(SOON_MS);
@@ -865,14 +873,14 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
     const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()));
     const hours = { weekly: [], exceptions: [] };
     const departments = routing.departments.map((one) => ({ ...one, hours }));
     a.control.setRouting({ ...routing, departments }, dispatchSettingsOf(telephony, routing));
     const again = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
-    const [entry] = a.control.waiting;
+    const [entry] = a.control.queue.waiting;
     assert.equal([entry?.callId, entry?.emergency?.trigger], [again, `number ${EMERGENCY}`]);
   });
 
@@ -886,9 +894,9 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       await clock.advance(SOON_MS);
       const callId = a.calls(PATIENT, EMERGENCY);
       await clock.advance(SOON_MS);
-      a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
       await clock.advance(SOON_MS);
-      const waiting = a.control.waiting.map((entry) => [entry.callId, entry.emergency !== undefined]);
+      const waiting = a.control.queue.waiting.map((entry) => [entry.callId, entry.emergency !== undefined]);
       assert.equal(waiting, hasAnswer ? [] : [[again, true]]);
     }
   });
@@ -898,17 +906,17 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       const { clock, a, b } = await openPair();
       const callId = a.calls(PATIENT, EMERGENCY);
       await clock.advance(SOON_MS);
-      const { calls: past } = a.control;
+      const past = a.control.calls.states;
       a.disconnect();
       const next = new FakeCallNode('a', clock, a.facts);
       next.connect(b);
-      next.control.expect(past, new Map());
+      next.control.recovery.expect(past, new Map());
       // The fake restarts its ID sequence; skip the first ID, which the earlier call has.
-      next.control.callIdFor('nobody', false);
+      next.control.sip.callIdFor('nobody', false);
       if (calls === 'here') next.calls(PATIENT, EMERGENCY);
       if (calls === 'the partner') b.calls(PATIENT, EMERGENCY);
       await clock.advance(4000);
-      const waiting = next.control.waiting.map(({ callback }) => callback?.number);
+      const waiting = next.control.queue.waiting.map(({ callback }) => callback?.number);
       assert.equal(waiting, [calls === 'nobody' ? PATIENT : undefined], calls);
       assert.is(next.records.get(callId), 'abandoned');
     }
@@ -919,14 +927,14 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       const { clock, a, b } = await openPair();
       const callId = a.calls(PATIENT, EMERGENCY);
       await clock.advance(SOON_MS);
-      const [left] = a.control.calls;
+      const [left] = a.control.calls.states;
       assert.ok(left);
       a.disconnect();
       b.receiveInvite(callId, left.sipCallId, PATIENT, EMERGENCY, 'a');
-      b.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause });
-      b.control.expect([left], new Map());
+      b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause });
+      b.control.recovery.expect([left], new Map());
       await clock.advance(SOON_MS);
-      const isCalledBack = b.control.waiting.some(({ callback }) => callback?.number === PATIENT);
+      const isCalledBack = b.control.queue.waiting.some(({ callback }) => callback?.number === PATIENT);
       assert.is(isCalledBack, cause === 'cancelled');
     }
   });
@@ -935,8 +943,8 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'sent elsewhere' });
-    assert.equal(a.control.waiting, []);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'sent elsewhere' });
+    assert.equal(a.control.queue.waiting, []);
   });
 
   it('is not called back when the emergency was undone', async () => {
@@ -944,47 +952,47 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
     a.control.triggers.undo(callId);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
-    assert.equal(a.control.waiting, []);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    assert.equal(a.control.queue.waiting, []);
   });
 });
 
 spec('a patient with a pending callback', (it) => {
   it('is not called back after calling again and being answered on the partner', async () => {
     const { clock, a, b } = await openConnectedCall();
-    const [state] = a.control.calls;
+    const [state] = a.control.calls.states;
     assert.ok(state);
     const place = { departmentId: state.departmentId ?? '', priority: 0, skills: [], arrivedWallMs: 0 };
-    a.control.requestCallback(state, { ...place, trigger: undefined }, 'asked');
+    a.control.callbacks.keep(state, { ...place, trigger: undefined }, 'asked');
     await logIn(b, '8006', '1006');
     const again = b.calls(`86${PATIENT}`, MAIN);
     await clock.advance(SOON_MS);
-    assert.is(a.control.waiting.filter(({ callback }) => callback !== undefined).length, 1);
+    assert.is(a.control.queue.waiting.filter(({ callback }) => callback !== undefined).length, 1);
     b.answers(`${again}-1`);
     await clock.advance(SOON_MS);
-    assert.equal(a.control.waiting, []);
+    assert.equal(a.control.queue.waiting, []);
   });
 
   it('keeps the queue position when calling again, and the callback if that call is not answered', async () => {
     const { clock, a } = await openConnectedCall();
     const asked = a.calls(OTHER, MAIN);
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'key', legId: `${asked}-0`, key: '2' });
-    a.control.onLeg({ kind: 'ended', legId: `${asked}-0`, cause: 'hung up' });
-    const [kept] = a.control.waiting;
+    a.control.sip.onLeg({ kind: 'key', legId: `${asked}-0`, key: '2' });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${asked}-0`, cause: 'hung up' });
+    const [kept] = a.control.queue.waiting;
     assert.ok(kept);
     a.calls('13700137000', MAIN);
     const again = a.calls(`86${OTHER}`, MAIN);
-    assert.equal([a.control.waiting[0]?.callId, a.control.waiting.length], [again, 2]);
-    a.control.onLeg({ kind: 'ended', legId: `${again}-0`, cause: 'hung up' });
-    assert.is(a.control.waiting[0]?.callback?.reason, 'asked');
+    assert.equal([a.control.queue.waiting[0]?.callId, a.control.queue.waiting.length], [again, 2]);
+    a.control.sip.onLeg({ kind: 'ended', legId: `${again}-0`, cause: 'hung up' });
+    assert.is(a.control.queue.waiting[0]?.callback?.reason, 'asked');
   });
 });
 
 spec('calling back a dropped call', (it) => {
   async function openCallback(patient: string, dialled: string) {
     const { clock, a, callId } = await openConnectedCall(patient, dialled);
-    a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost: true });
+    a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'no answer', isLost: true });
     /**
      * Waits for wrap-up to end and answers at the agent's seat.
      * @returns The URI at which the patient is called.
@@ -996,7 +1004,8 @@ spec('calling back a dropped call', (it) => {
       await clock.advance(SOON_MS);
       return a.addresses.get(seatLeg.replace(/0$/, '1')) ?? 'nowhere';
     };
-    const attempts = (): readonly unknown[] => a.control.waiting.map(({ callback }) => callback?.attempts);
+    const attempts = (): readonly unknown[] =>
+      a.control.queue.waiting.map(({ callback }) => callback?.attempts);
     return { a, pickUp, attempts };
   }
 
@@ -1009,18 +1018,18 @@ spec('calling back a dropped call', (it) => {
     const { a, pickUp } = await openCallback(PATIENT, EMERGENCY);
     await pickUp(SOON_MS);
     const again = a.calls(PATIENT, MAIN);
-    assert.is(a.control.waiting[0]?.emergency?.trigger, 'lost');
+    assert.is(a.control.queue.waiting[0]?.emergency?.trigger, 'lost');
     await pickUp(31_000);
-    const [state, ...others] = a.control.calls;
+    const [state, ...others] = a.control.calls.states;
     assert.equal([state?.callId, state?.name, others.length], [again, 'talking', 0]);
-    assert.equal(a.control.waiting, []);
+    assert.equal(a.control.queue.waiting, []);
   });
 
   it('is not retried when the number does not exist', async () => {
     const { a, pickUp, attempts } = await openCallback(PATIENT, MAIN);
     await pickUp(31_000);
     const legId = (a.said.at(-1) ?? '').replace('INVITE ', '');
-    a.control.onLeg({ kind: 'failed', legId, status: 404 });
+    a.control.sip.onLeg({ kind: 'failed', legId, status: 404 });
     await pickUp(0);
     assert.equal(attempts(), []);
   });
@@ -1071,8 +1080,8 @@ spec('an INVITE without SDP', (it) => {
 
   it('is rejected with 415 if its body is unsupported, except for an emergency (RFC 3261 8.2.3)', async () => {
     const { a, call } = await openNode({});
-    const onIncoming = a.control.onIncoming.bind(a.control);
-    a.control.onIncoming = (incoming) => {
+    const onIncoming = a.control.sip.onIncoming.bind(a.control.sip);
+    a.control.sip.onIncoming = (incoming) => {
       onIncoming({ ...incoming, isUnreadable: true });
     };
     const refused = await call(MAIN);
@@ -1085,7 +1094,7 @@ spec('an INVITE without SDP', (it) => {
   it('gets a CDR but no queue entry if the caller hangs up immediately', async () => {
     const { a, call } = await openNode({ isHasty: true });
     const callId = await call(MAIN);
-    assert.equal([a.control.waiting.length, a.control.calls.length], [0, 0]);
+    assert.equal([a.control.queue.waiting.length, a.control.calls.states.length], [0, 0]);
     assert.is(a.records.get(callId), 'abandoned');
   });
 });
@@ -1098,7 +1107,7 @@ spec('an emergency that no seat can take without rtpengine', (it) => {
     const isSentElsewhere = async (): Promise<boolean> => {
       const legId = `${a.calls(PATIENT, EMERGENCY, 'a', 'm=audio 4000 RTP/SAVP 8')}-0`;
       await clock.advance(SOON_MS);
-      a.control.onLeg({ kind: 'ended', legId, cause: 'cancelled' });
+      a.control.sip.onLeg({ kind: 'ended', legId, cause: 'cancelled' });
       return a.said.includes(`elsewhere ${legId}`);
     };
     assert.is(await isSentElsewhere(), true);
@@ -1142,7 +1151,7 @@ spec('concurrent call limits', (it) => {
     }
     const forwarded = a.calls('8007', '8006');
     await clock.advance(SOON_MS);
-    a.control.onLeg({ kind: 'failed', legId: `${forwarded}-1`, status: 302, forwardTo: OTHER });
+    a.control.sip.onLeg({ kind: 'failed', legId: `${forwarded}-1`, status: 302, forwardTo: OTHER });
     await clock.advance(SOON_MS);
     assert.is(a.addresses.get(`${forwarded}-2`), undefined);
     const talk = a.calls('8007', '8006');
@@ -1150,7 +1159,7 @@ spec('concurrent call limits', (it) => {
     a.answers(`${talk}-1`);
     await clock.advance(SOON_MS);
     const referral = { number: OTHER, replaced: undefined };
-    assert.is(a.control.onReferral(`${talk}-1`, referral), 486);
+    assert.is(a.control.sip.onReferral(`${talk}-1`, referral), 486);
   });
 
   it('apply to outbound calls that a seat transfers to external numbers', async () => {
@@ -1161,10 +1170,10 @@ spec('concurrent call limits', (it) => {
       await clock.advance(SOON_MS);
       a.answers(`${callId}-1`);
       await clock.advance(SOON_MS);
-      const status = a.control.onReferral(`${callId}-0`, { number: PATIENT, replaced: undefined });
+      const status = a.control.sip.onReferral(`${callId}-0`, { number: PATIENT, replaced: undefined });
       await clock.advance(SOON_MS);
       a.answers(`${callId}-2`);
-      a.control.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
       await clock.advance(SOON_MS);
       return status;
     };
@@ -1208,11 +1217,11 @@ spec('emergencies', (it) => {
       await logIn(a, `8${seat}`, `1${seat}`);
       const legId = `${a.calls(`13800138${seat}`, dialled)}-1`;
       await clock.advance(SOON_MS);
-      a.control.onLeg({ kind: 'answered', legId, sdp: 'm=audio 4000 RTP/SAVP 8' });
+      a.control.sip.onLeg({ kind: 'answered', legId, sdp: 'm=audio 4000 RTP/SAVP 8' });
       await clock.advance(SOON_MS);
       sealed.push(legId);
     }
-    await a.control.rekey(new Set(a.control.calls.map(({ mediaCallId }) => mediaCallId)));
+    await a.control.recovery.rekey(new Set(a.control.calls.states.map(({ mediaCallId }) => mediaCallId)));
     await clock.advance(SOON_MS);
     const [oldest, younger, urgent] = sealed;
     assert.equal(a.renegotiated.slice(0, 3), [urgent, oldest, younger]);

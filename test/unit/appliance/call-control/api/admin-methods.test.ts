@@ -16,7 +16,7 @@ const { routing, telephony: given } = parseExampleCalls(parseSite(exampleSite())
 /** @param change Applied to every seat, like a run-time staff change. */
 function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> = () => ({})): Directory {
   const telephony = { ...given, seats: given.seats.map((seat) => ({ ...seat, ...change(seat) })) };
-  const control = { routing, seats: { nodes: ['a', 'b'] } };
+  const control = { dialPlan: { routing }, seats: { nodes: ['a', 'b'] } };
   const parts = { control, books: { telephony } } as unknown as AdminParts;
   return adminMethods(parts)['directory']!({}) as Directory;
 }
@@ -38,7 +38,7 @@ spec('admin method: calls', (it) => {
       0,
     );
     const calls = [call, { ...call, isEmergency: true }];
-    const parts = { control: { calls }, books: {} } as unknown as AdminParts;
+    const parts = { control: { calls: { states: calls } }, books: {} } as unknown as AdminParts;
     const told = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
     assert.equal(
       told.map(({ caller }) => caller),
@@ -76,7 +76,10 @@ spec('admin method: calls', (it) => {
       ofCallId: 'b',
       attempts: 1,
     } as const;
-    const parts = { control: { calls: [{ ...call, callback }] }, books: {} } as unknown as AdminParts;
+    const parts = {
+      control: { calls: { states: [{ ...call, callback }] } },
+      books: {},
+    } as unknown as AdminParts;
     const [told] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];
     assert.is(told?.isEmergency, true);
   });

@@ -8,6 +8,7 @@ import { openCall } from '../../../../../appliance/call-control/calls/model/next
 import { Acd } from '../../../../../appliance/call-control/acd/acd.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
+import { FakeLegClaims } from '../../../../support/fakes/fake-leg-claims.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { settings } from '../acd/model/queue-bench.js';
 import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/call-observer.js';
@@ -28,6 +29,7 @@ class Bench {
   readonly said: string[] = [];
   readonly opened: CallState[] = [];
   readonly notes: CallbackUpdate[] = [];
+  readonly legs = new FakeLegClaims();
   readonly queue: Acd;
   readonly desk: CallbackService;
   isRelayUnhealthy = false;
@@ -57,6 +59,8 @@ class Bench {
     this.desk = new CallbackService({
       node: 'a',
       queue: this.queue,
+      legs: this.legs,
+      onRingChanged: () => undefined,
       clock,
       log,
       media: {
@@ -120,7 +124,7 @@ class Bench {
   /** Simulates one attempt: the agent answers and the callback call then ends. */
   async attempt(dueMs: number, answeredWallMs: number | undefined, status = 486): Promise<void> {
     const leg = /INVITE (\S+)/.exec(await this.take(dueMs))?.[1] ?? 'none';
-    this.desk.onLeg({ kind: 'answered', legId: leg, sdp: 'x' });
+    this.legs.onLeg({ kind: 'answered', legId: leg, sdp: 'x' });
     await this.clock.advance(0);
     const state = this.opened.pop();
     if (state === undefined) throw new Error('no call');
@@ -151,7 +155,7 @@ spec('callbacks', (it) => {
     bench.desk.callClosed(callOf(PATIENT));
     assert.is(await bench.take(4999), '');
     assert.is(await bench.take(1), 'INVITE n2-0 from 13800138000');
-    bench.desk.onLeg({ kind: 'answered', legId: 'n2-0', sdp: 'of the seat' });
+    bench.legs.onLeg({ kind: 'answered', legId: 'n2-0', sdp: 'of the seat' });
     await bench.take();
     const [call] = bench.opened;
     assert.equal([call?.caller.sdp, call?.caller.isAnswered], ['of the seat', true]);
@@ -241,7 +245,7 @@ spec('callbacks', (it) => {
     bench.seat();
     bench.ask();
     await bench.take(5000);
-    bench.desk.onLeg({ kind: 'answered', legId: 'n2-0', sdp: 'x' });
+    bench.legs.onLeg({ kind: 'answered', legId: 'n2-0', sdp: 'x' });
     await bench.take();
     bench.ask();
     const [call] = bench.opened;
@@ -393,7 +397,7 @@ spec('callbacks', (it) => {
     assert.is(await bench.take(), 'end n2-0, close m-n2');
     bench.isRelayUnhealthy = false;
     assert.is(await bench.take(20_000), 'INVITE n3-0 from 13800138000');
-    bench.desk.onLeg({ kind: 'failed', legId: 'n3-0', status: 486 });
+    bench.legs.onLeg({ kind: 'failed', legId: 'n3-0', status: 486 });
     assert.is(await bench.take(), 'end n3-0, close m-n3');
     assert.is(Object.values(bench.queue.state.entries).length, 1);
   });
@@ -404,7 +408,7 @@ spec('callbacks', (it) => {
     bench.seat();
     for (const afterMs of [0, 20_000]) {
       const leg = /INVITE (\S+)/.exec(await bench.take(afterMs))?.[1] ?? 'none';
-      bench.desk.onLeg({ kind: 'failed', legId: leg, status: 486 });
+      bench.legs.onLeg({ kind: 'failed', legId: leg, status: 486 });
     }
     assert.is(bench.queue.state.seats['s1']?.state, 'notReady');
   });

@@ -4,7 +4,8 @@ import type { CallEvent, CallState } from '../../../../../appliance/call-control
 import type { MediaPort } from '../../../../../appliance/call-control/ports/media-port.js';
 import type { SignallingPort } from '../../../../../appliance/call-control/ports/signalling-port.js';
 import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import { CallSession, type CallHouse } from '../../../../../appliance/call-control/calls/call-session.js';
+import type { CallServices } from '../../../../../appliance/call-control/calls/call-services.js';
+import { CallSession } from '../../../../../appliance/call-control/calls/call-session.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
@@ -156,7 +157,7 @@ class Bench {
     };
   }
 
-  #house(): CallHouse {
+  #house(): CallServices {
     return {
       ...quietHouse,
       findRoute: () => ({

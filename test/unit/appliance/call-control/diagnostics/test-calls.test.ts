@@ -8,6 +8,7 @@ import { openLog } from '../../../../../cluster/base/log.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
+import { FakeLegClaims } from '../../../../support/fakes/fake-leg-claims.js';
 import { assert, spec } from '../../../../support/spec.js';
 import type { Peer } from '../../../../../appliance/call-control/routing/model/peer.js';
 
@@ -26,6 +27,7 @@ class Bench {
   /** Whether the caller hangs up while the test's media is being closed. */
   isHasty = false;
   rules = routing;
+  readonly legs = new FakeLegClaims();
   readonly tests: TestCalls;
 
   constructor() {
@@ -38,6 +40,7 @@ class Bench {
     };
     this.tests = new TestCalls({
       telephony,
+      legs: this.legs,
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
       routing: () => this.rules,
@@ -45,7 +48,7 @@ class Bench {
         offerFrom: () => Promise.resolve('offer'),
         joinTo: () => Promise.resolve('answer'),
         close: () => {
-          if (this.isHasty) this.tests.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+          if (this.isHasty) this.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
           return Promise.resolve({});
         },
       },
@@ -104,7 +107,7 @@ spec('a returning test call', (it) => {
     bench.isHeard = true;
     assert.equal([bench.comesBack(), bench.comesBack()], [true, false]);
     assert.is(await bench.take(100), 'returned, 200, heard');
-    bench.tests.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
     assert.is(await bench.take(100), 'end');
   });
 

@@ -31,7 +31,7 @@ class Bench {
     this.reconciler = new Reconciler({
       control: {
         partner: this.partner,
-        calls: ['held', 'not held'].map((id) => ({ mediaCallId: id })),
+        calls: { states: ['held', 'not held'].map((id) => ({ mediaCallId: id })) },
         seats: { list: () => [seat, { ...seat, isReachable: true }, { ...seat, state: 'notReady' }] },
       } as never,
       media: {

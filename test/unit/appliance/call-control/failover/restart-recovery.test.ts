@@ -1,10 +1,10 @@
 import type { PastCalls } from '../../../../../appliance/call-control/failover/adopt-calls.js';
-import type { CallControl } from '../../../../../appliance/call-control/call-control.js';
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
 import type { Holding } from '../../../../../appliance/call-control/replication/address-ownership.js';
 import {
   closeLeftOver,
   restoreLiveState,
+  type RestoreOptions,
   type RestartRecoveryParts,
 } from '../../../../../appliance/call-control/failover/restart-recovery.js';
 import { openEntry } from '../../../../../appliance/call-control/acd/model/queue-entry.js';
@@ -43,13 +43,13 @@ spec('restart recovery on node a, which held its address in generation 3', (it) 
       log: openLog({ name: 'test', level: 'silent' }),
       control: {
         seats: {
-          together: (change: () => void) => {
+          batch: (change: () => void) => {
             change();
           },
           restore: () => undefined,
         },
-        drain: () => undefined,
-      } as unknown as CallControl,
+        admission: { drain: () => undefined },
+      } as unknown as RestoreOptions['control'],
       holdings: () => Promise.resolve(holding === undefined ? [] : [holding]),
     });
     return [
@@ -109,11 +109,11 @@ spec('closeLeftOver', (it) => {
       takeover: { untilHandedOff: () => Promise.resolve() },
       past: Promise.resolve({ ...CLOSED, homes: new Set<string>(), outdated }),
       control: {
-        calls: [],
-        queue: { node: 'a', entries },
+        calls: { states: [] },
+        acd: { state: { node: 'a', entries } },
         partner: { isSynced: true },
-        settleSeats: () => undefined,
-      } as unknown as CallControl,
+        recovery: { settleSeats: () => undefined },
+      } as unknown as RestartRecoveryParts['control'],
     });
     await clock.advance(10_000);
   }

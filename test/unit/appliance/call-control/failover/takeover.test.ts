@@ -66,25 +66,28 @@ class Bench {
       this.said.push(`${what} ${home} ${String(generation)}`);
       return Promise.resolve();
     };
-    const control = {
-      calls: this.calls,
+    const recovery = {
       expectedLegs: [],
       expect: (calls: readonly CallState[], entries: ReadonlyMap<string, unknown>) => {
         this.expected = calls.map(({ callId }) => callId);
         this.places = [...entries.keys()];
       },
-      goOn: () => undefined,
+      resumeExpected: () => undefined,
       holdSeats: () => void this.held.push(true),
       releaseSeats: (why: string) => {
         this.held.push(false);
         this.released.push(why);
       },
-      letGo: (home: string) => {
+      handOff: (home: string) => {
         this.said.push(`let go ${home}`);
         return this.left;
       },
       rekey: (ids: ReadonlySet<string>) => Promise.resolve(this.rekeyed.push(...ids)),
       settleSeats: () => undefined,
+    };
+    const control = {
+      recovery,
+      calls: { states: this.calls },
       partner: this.partner,
       seats: this.seats,
       callbacks: {
@@ -447,7 +450,7 @@ async function failWithBothAddresses(
     if (apartMs > 0) await clock.advance(apartMs);
   }
   await clock.advance(5000);
-  return [...node.control.calls.map(({ name }) => name), ...node.said].join(', ');
+  return [...node.control.calls.states.map(({ name }) => name), ...node.said].join(', ');
 }
 
 spec('takeover of a call with a leg on each address', (it) => {

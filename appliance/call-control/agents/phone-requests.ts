@@ -1,0 +1,131 @@
+/** Handles the requests of phones that are not ordinary calls: REGISTER, SUBSCRIBE and feature codes. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Rng } from '../../../cluster/base/rng.js';
+import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { LegClaims } from '../calls/leg-router.js';
+import type { MediaPort } from '../ports/media-port.js';
+import type {
+  IncomingCall,
+  RegisterAnswer,
+  RegisterRequest,
+  SignallingListener,
+  SignallingPort,
+} from '../ports/signalling-port.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
+import type { FeatureCommand } from '../routing/model/feature-codes.js';
+import type { Triggers } from '../routing/triggers.js';
+import type { BlfNotifier } from './blf-notifier.js';
+import { FeatureCodeCall } from './feature-code-call.js';
+import { executeCommand } from './forward-command.js';
+import type { SeatRegistry } from './seat-registry.js';
+
+export interface PhoneRequestsOptions {
+  /** Finds a seat by the SIP user name of its phone. */
+  readonly peers: { findSeat(user: string | undefined): TelephonySeat | undefined };
+  readonly seats: Pick<SeatRegistry, 'command' | 'findByExtension' | 'register' | 'setDialling'>;
+  readonly blf: Pick<BlfNotifier, 'statusOf'>;
+  readonly triggers: Pick<Triggers, 'hotKey'>;
+  readonly legs: LegClaims;
+  readonly partner: {
+    command(seatId: string, command: FeatureCommand): Promise<string | undefined>;
+    send(message: { readonly kind: 'dialling'; readonly seatIds: readonly string[] }): void;
+  };
+  readonly media: MediaPort;
+  readonly signalling: SignallingPort;
+  readonly prompts: PromptResolver;
+  readonly clock: Clock;
+  readonly rng: Rng;
+  readonly log: Log;
+}
+
+export class PhoneRequests {
+  readonly #options: PhoneRequestsOptions;
+  /** Feature-code calls in progress, keyed by leg ID. */
+  readonly #featureCodeCalls = new Map<string, FeatureCodeCall>();
+
+  constructor(options: PhoneRequestsOptions) {
+    this.#options = options;
+  }
+
+  /** The seats that are in a feature-code call. */
+  get dialling(): readonly string[] {
+    return [...this.#featureCodeCalls.values()].map(({ seatId }) => seatId);
+  }
+
+  onSubscribe({ user, target, event }: Parameters<SignallingListener['onSubscribe']>[0]): number {
+    const { peers, blf } = this.#options;
+    return peers.findSeat(user) === undefined ? 403 : blf.statusOf(target, event);
+  }
+
+  /** Handles a REGISTER (RFC 3261 10.3, steps 4 and 5). */
+  onRegister(request: RegisterRequest): RegisterAnswer {
+    const { peers, seats, log } = this.#options;
+    const { user, aor, source } = request;
+    const seat = peers.findSeat(user);
+    if (seat === undefined) return { status: 404, contacts: [] };
+    // An AOR that belongs to no seat is harmless, and the phone may have used it for years.
+    const named = peers.findSeat(aor) ?? seats.findByExtension(aor) ?? seat;
+    if (named.id === seat.id) return seats.register(seat, request);
+    // Otherwise the phone would show as registered while calls to its name rang a different phone.
+    log.warn(
+      { seat: seat.id, userName: aor, address: source.address },
+      'registration rejected: the phone authenticated as this seat but uses the user name of another; set its user name to the SIP user of this seat',
+    );
+    return { status: 403, contacts: [] };
+  }
+
+  /**
+   * Executes a dialled feature code and announces the result.
+   * @param home Home node ID of the service address on which the call arrived.
+   */
+  onFeatureCode(incoming: IncomingCall, seat: TelephonySeat, command: FeatureCommand, home: string): void {
+    const { legs, signalling, media, prompts, clock, rng, log } = this.#options;
+    const { legId } = incoming;
+    const call: FeatureCodeCall = new FeatureCodeCall({
+      incoming,
+      media,
+      signalling,
+      prompts,
+      clock,
+      rng,
+      log,
+      home,
+      seat,
+      onEnd: () => {
+        legs.release(legId, call);
+        this.#featureCodeCalls.delete(legId);
+        this.#publishDialling();
+      },
+    });
+    legs.claim(legId, call);
+    this.#featureCodeCalls.set(legId, call);
+    // Publish this before the command runs; otherwise an agent who becomes ready would be rung immediately.
+    this.#publishDialling();
+    void call.run(this.command(seat.id, command));
+  }
+
+  #publishDialling(): void {
+    const seatIds = this.dialling;
+    this.#options.seats.setDialling('here', seatIds);
+    this.#options.partner.send({ kind: 'dialling', seatIds });
+  }
+
+  /**
+   * Executes a feature-code command that the seat's agent dialled or that was sent on the agent's behalf.
+   * @returns The name of the prompt that announces the result.
+   */
+  command(seatId: string, command: FeatureCommand): Promise<string> {
+    return executeCommand({
+      here: () => this.executeLocally(seatId, command),
+      atPartner: () => this.#options.partner.command(seatId, command),
+      clock: this.#options.clock,
+    });
+  }
+
+  /** Executes a command dialled on this node or the partner, as far as this node is able to. */
+  executeLocally(seatId: string, command: FeatureCommand): Promise<string> {
+    if (command.kind === 'emergency') return Promise.resolve(this.#options.triggers.hotKey(seatId));
+    return this.#options.seats.command(seatId, command);
+  }
+}

@@ -1,0 +1,37 @@
+/** The parts of call control that the admin socket reads and commands. */
+import type { AcdBridge } from '../acd/acd-bridge.js';
+import type { Acd } from '../acd/acd.js';
+import type { PhoneRequests } from '../agents/phone-requests.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackService } from '../callbacks/callback-service.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { Admission } from '../inbound/admission.js';
+import type { OverloadControl } from '../inbound/overload-control.js';
+import type { Partner } from '../replication/partner-sync.js';
+import type { DialPlan } from '../routing/dial-plan.js';
+import type { Triggers } from '../routing/triggers.js';
+import type { EngineStatus } from '../signalling/engine-status.js';
+import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
+import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
+import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
+
+export interface AdminControl {
+  readonly acd: Pick<Acd, 'state'>;
+  readonly admission: Pick<Admission, 'drain' | 'isDraining'>;
+  readonly callbacks: Pick<CallbackService, 'giveUp'>;
+  readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
+  readonly dialPlan: Pick<DialPlan, 'routing'>;
+  readonly engine: Pick<EngineStatus, 'isConnected'>;
+  readonly hasPartner: boolean;
+  readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs'>;
+  readonly load: Pick<OverloadControl, 'isOverloaded'>;
+  readonly partner: Pick<Partner, 'status'>;
+  readonly phones: Pick<PhoneRequests, 'command'>;
+  readonly queue: Pick<AcdBridge, 'waiting'>;
+  readonly registrar: Pick<TrunkRegistrar, 'list'>;
+  readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes'>;
+  readonly tests: Pick<TestCalls, 'list' | 'run'>;
+  readonly triggers: Pick<Triggers, 'trigger' | 'undo'>;
+  readonly trunks: Pick<TrunkMonitor, 'list'>;
+}

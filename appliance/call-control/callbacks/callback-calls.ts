@@ -1,0 +1,150 @@
+/**
+ * Connects callback requests (callback-service.ts) to the calls on this node: dials the callback, detects dropped calls,
+ * and merges a callback with a new call from the same number.
+ */
+import type { Log } from '../../../cluster/base/log.js';
+import type { Acd } from '../acd/acd.js';
+import type { QueueEntry } from '../acd/model/queue-entry.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { LegEnded, LegRouter } from '../calls/leg-router.js';
+import type { CallbackRequest, CallState, Party, Place } from '../calls/model/call-types.js';
+import { isUrgent } from '../calls/model/shown-number.js';
+import type { DialPlan } from '../routing/dial-plan.js';
+import type { TrunkSelector } from '../trunks/trunk-selector.js';
+import { numberOf, type CallbackService, type CallbackServiceOptions } from './callback-service.js';
+
+export interface CallbackCallsOptions {
+  readonly callbacks: CallbackService;
+  readonly calls: Pick<CallRegistry, 'find' | 'open' | 'states'>;
+  readonly legs: Pick<LegRouter, 'attach'>;
+  readonly acd: Pick<Acd, 'state'>;
+  readonly dialPlan: Pick<DialPlan, 'normalise'>;
+  readonly trunkSelector: TrunkSelector;
+  readonly publishCallbackOver: CallbackServiceOptions['publishCallbackOver'];
+  readonly log: Log;
+}
+
+export class CallbackCalls {
+  readonly #options: CallbackCallsOptions;
+
+  constructor(options: CallbackCallsOptions) {
+    this.#options = options;
+  }
+
+  /** Dials a callback. The agent is already on the line. */
+  dial(state: CallState): void {
+    const { calls, legs, dialPlan, trunkSelector, log } = this.#options;
+    const { callId, caller, callback } = state;
+    if (callback === undefined) return;
+    const { trunkId, number: written, attempts } = callback;
+    // Carriers present caller numbers in many formats, and each expects dialled numbers in its own format.
+    const number = dialPlan.normalise(written);
+    const target = trunkSelector.select({ kind: 'trunk', trunkIds: [trunkId], number }, isUrgent(state));
+    // If no trunk is available the caller's phone never rings, so the attempt does not count.
+    const made = target.trunkIds.length === 0 ? attempts - 1 : attempts;
+    const call = calls.open({ ...state, callback: { ...callback, attempts: made } });
+    legs.attach(caller.legId, call);
+    log.info({ call: callId, of: callback.ofCallId, attempt: attempts }, 'dialling callback');
+    call.apply({ kind: 'dialled', target });
+  }
+
+  /**
+   * Whether this queue entry is waiting for a callback, is being called back, or has been served since this process
+   * started.
+   */
+  hasQueueEntry(entryId: string): boolean {
+    const { calls, acd, callbacks } = this.#options;
+    const isCalled = calls.states.some(({ callback }) => callback?.entryId === entryId);
+    return isCalled || entryId in acd.state.entries || callbacks.hasRecorded(entryId);
+  }
+
+  /** Counts the callback requests of these departments on both nodes. */
+  countWaiting(departments: readonly string[]): number {
+    const waiting = Object.values(this.#options.acd.state.entries).filter(
+      ({ callback }) => callback !== undefined,
+    );
+    return waiting.filter(({ departmentId }) => departments.includes(departmentId)).length;
+  }
+
+  /** Requests a callback if the call was dropped or is an unanswered emergency. */
+  onCallerGone(state: CallState, { cause, isLost }: LegEnded): void {
+    const isMissedEmergency = cause !== 'sent elsewhere' && isUnansweredEmergency(state);
+    // A connected call had finished normally; only the caller's BYE was missed.
+    const isServed = cause === 'the SIP engine has lost the call' && state.name === 'talking';
+    if (isMissedEmergency || (isLost === true && !isServed))
+      this.#options.callbacks.requestForLostCall(state);
+  }
+
+  /**
+   * Requests a callback for an unanswered emergency whose caller left while no process was handling the call, unless
+   * the caller has called again.
+   */
+  onMissedCall(state: CallState): void {
+    const isAgain = this.#findCaller(numberOf(state), state.callId) !== undefined;
+    if (!isAgain && isUnansweredEmergency(state)) this.#options.callbacks.requestForLostCall(state);
+  }
+
+  /** Cancels the callbacks to a caller who has called again, and returns the queue position for the new call. */
+  inheritPosition(state: CallState, place: Place): Place {
+    return this.#options.callbacks.inheritPosition(state, place, this.#cancelActiveCallback(numberOf(state)));
+  }
+
+  /** Whether an emergency callback to this caller is pending or in progress. */
+  awaitsEmergency({ number, withheldNumber }: Extract<Party, { readonly kind: 'trunk' }>): boolean {
+    const { calls, callbacks } = this.#options;
+    const called = withheldNumber ?? number;
+    const isCalled = (one: CallState): boolean => isUrgent(one) && callbacks.isCalling(one, called);
+    return callbacks.awaitsEmergency(called) || calls.states.some(isCalled);
+  }
+
+  /**
+   * Handles an emergency callback on the partner whose caller has meanwhile called this node: the call becomes an
+   * emergency and the callback is cancelled.
+   */
+  onPartnerQueueEntry({ callback, emergency }: QueueEntry): void {
+    if (callback === undefined || emergency === undefined) return;
+    const call = this.#findCaller(callback.number);
+    if (call === undefined) return;
+    const { state } = call;
+    if (state.place !== undefined && !isUrgent(state))
+      call.apply({ kind: 'emergencyRaised', trigger: emergency.trigger });
+    this.#options.publishCallbackOver(callback.number);
+  }
+
+  /** Cancels the callbacks to a number that the partner has served or queued. */
+  onPartnerCallbackOver(number: string): void {
+    this.#options.callbacks.onOver(number);
+    this.#cancelActiveCallback(number);
+  }
+
+  /**
+   * Finds a queued or connected inbound call from this number.
+   * @param exceptId An ended call to ignore.
+   */
+  #findCaller(number: string, exceptId?: string): CallSession | undefined {
+    const { calls, callbacks } = this.#options;
+    return calls.find(
+      (state) =>
+        state.callId !== exceptId &&
+        state.direction === 'inbound' &&
+        (state.name === 'talking' || state.place !== undefined) &&
+        callbacks.isForCaller({ number }, state),
+    );
+  }
+
+  /** Cancels a callback to this number that is in progress, which frees its agent. */
+  #cancelActiveCallback(number: string): CallbackRequest | undefined {
+    const { calls, callbacks } = this.#options;
+    const calling = calls.find((state) => callbacks.isCalling(state, number));
+    calling?.apply({ kind: 'closeAsked', reason: 'transferred' });
+    return calling?.state.callback;
+  }
+}
+
+/**
+ * Whether this is an emergency that no agent has answered. A caller who abandons such a call may be unable to speak.
+ */
+function isUnansweredEmergency({ place, answeredWallMs }: CallState): boolean {
+  return place?.trigger !== undefined && answeredWallMs === undefined;
+}

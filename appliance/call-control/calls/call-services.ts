@@ -1,0 +1,46 @@
+/** The services that a call session needs from the rest of call control. All are synchronous; compose.ts assembles them. */
+import type { MediaStatistics } from '../ports/media-port.js';
+import type { CallSession, Route } from './call-session.js';
+import type { CallbackRequest, CallState, CallStep, EndReason, Place, Target } from './model/call-types.js';
+
+/** Requests to the ACD (acd/acd-bridge.ts). */
+export interface QueueServices {
+  enqueue(callId: string, place: Place): void;
+  leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
+  moveInQueue(callId: string, place: Place): void;
+  raiseEmergency(callId: string, trigger: string): void;
+  undoEmergency(callId: string): void;
+  claimOffer(offerId: string, seatId: string): void;
+  /**
+   * Returns an offer to the ACD.
+   * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
+   */
+  refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
+  outsideFailed(callId: string): void;
+  /** Returns the greeting files, in order, for a caller who is answered by the system. */
+  greeting(state: CallState): readonly string[];
+}
+
+/** What a session reports about itself. The registry publishes it as call events (call-registry.ts). */
+export interface CallReporter {
+  onState(state: CallState): void;
+  onStep(state: CallState, step: CallStep): void;
+  onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
+}
+
+export interface CallServices extends QueueServices, CallReporter {
+  /** Resolves a target; returns undefined if it is currently unreachable. */
+  findRoute(target: Target, state: CallState): Route | undefined;
+  /** Creates a callback request for the caller with this queue position. */
+  requestCallback(state: CallState, place: Place, reason: CallbackRequest['reason']): void;
+  seatBusy(seatId: string, callId: string): void;
+  seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
+  /** Registers a leg as belonging to the call. */
+  ownLeg(legId: string, call: CallSession): void;
+  /** Reports a party that sends no media and cannot be reached. */
+  partyLost(legId: string): void;
+  /** Whether the partner accepts calls and has seats to ring. */
+  hasPartnerForCalls(): boolean;
+  /** Creates an ID for another rtpengine session of this call. */
+  newMediaCallId(callId: string): string;
+}

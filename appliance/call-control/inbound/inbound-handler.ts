@@ -1,0 +1,298 @@
+/** Handles a new INVITE: identifies the caller, plans the route, applies admission control and opens the call. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import type { PhoneRequests } from '../agents/phone-requests.js';
+import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { LegRouter } from '../calls/leg-router.js';
+import { callerLegId } from '../calls/model/call-draft.js';
+import type { CallEvent, CallState, CallStep, EndReason } from '../calls/model/call-types.js';
+import { openCall } from '../calls/model/next-call-state.js';
+import { isUrgent } from '../calls/model/shown-number.js';
+import type { CallObserver } from '../cdr/call-observer.js';
+import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { ServiceAddresses } from '../routing/destination-resolver.js';
+import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
+import { withoutPin, type FeatureCommand } from '../routing/model/feature-codes.js';
+import type { Peer } from '../routing/model/peer.js';
+import type { RoutePlan } from '../routing/model/plan-route.js';
+import type { TrunkSelector } from '../trunks/trunk-selector.js';
+import type { Admission } from './admission.js';
+import { dialledOf, partyOf, type Peers } from './caller-identification.js';
+import type { DelayedOffers } from './delayed-offers.js';
+
+export interface InboundHandlerOptions {
+  readonly node: string;
+  readonly serviceAddresses: ServiceAddresses;
+  readonly telephony: Telephony;
+  readonly peers: Pick<Peers, 'find'>;
+  readonly dialPlan: Pick<DialPlan, 'planCall'>;
+  readonly admission: Pick<Admission, 'check'>;
+  readonly calls: Pick<CallRegistry, 'countRejected' | 'newMediaCallId' | 'open'>;
+  readonly legs: Pick<LegRouter, 'attach'>;
+  readonly delayedOffers: DelayedOffers;
+  readonly trunkSelector: TrunkSelector;
+  readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
+  readonly tests: Pick<TestCalls, 'claims'>;
+  readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
+  /** Writes the CDRs that call events do not cover, such as those of rejected calls. */
+  readonly observer: Pick<CallObserver, 'onClosed' | 'onState' | 'onStep' | 'onTrigger'>;
+  readonly signalling: Pick<SignallingPort, 'end' | 'findReplaced' | 'refuse'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const REJECTED_CDR_INTERVAL_MS = 200;
+
+export class InboundHandler {
+  readonly #options: InboundHandlerOptions;
+  #lastRejectedCdrMs = -Infinity;
+
+  constructor(options: InboundHandlerOptions) {
+    this.#options = options;
+  }
+
+  route(received: IncomingCall): void {
+    const { peers, tests, log, signalling } = this.#options;
+    const { legId, source } = received;
+    const peer = peers.find(received);
+    const incoming = { ...received, dialled: dialledOf(received, peer) };
+    const { dialled } = incoming;
+    if (peer === undefined) {
+      log.warn(
+        { address: source.address, dialled: this.#redactPin(dialled) },
+        'call rejected: unknown source',
+      );
+      signalling.refuse(legId, 403);
+      return;
+    }
+    if (!tests.claims(incoming, peer)) this.#routeFrom(incoming, peer);
+  }
+
+  /** Like `route`, for use in a timer. Never throws. */
+  routeSafely(incoming: IncomingCall): void {
+    this.#safely(incoming.legId, () => {
+      this.route(incoming);
+    });
+  }
+
+  /** Routes a real caller who was first mistaken for a returning test call. Never throws. */
+  routeAfterTestCall(incoming: IncomingCall, peer: Peer, isAnswered: boolean): void {
+    this.#safely(incoming.legId, () => {
+      if (isAnswered) this.#openAnswered(incoming, peer);
+      else this.#routeFrom(incoming, peer);
+    });
+  }
+
+  /** Sends a call to its destination: a queue, a seat, an external number or the closed announcement. */
+  applyPlan(call: CallSession, plan: CallPlan): void {
+    const { callbackCalls, trunkSelector, observer } = this.#options;
+    const { party } = call.state.caller;
+    // A caller who is owed an emergency callback may be dialling the number of a department that is closed.
+    if (plan.kind === 'closed' && party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) {
+      const { departmentId, reason } = plan;
+      const { openedWallMs: arrivedWallMs } = call.state;
+      const place = { departmentId, priority: 0, skills: [], arrivedWallMs, trigger: undefined };
+      this.#applyQueuePlan(call, { kind: 'queue', place, reason });
+      return;
+    }
+    // The first event ends this call, and an ended call opens no CDR, so open it now.
+    if (plan.kind === 'closed') observer.onState(call.state);
+    if (plan.kind === 'dial')
+      call.apply({ kind: 'dialled', target: trunkSelector.select(plan.target, isUrgent(call.state)) });
+    else this.#applyQueuePlan(call, plan);
+  }
+
+  #routeFrom(incoming: IncomingCall, peer: Peer): void {
+    const { dialPlan, log, signalling } = this.#options;
+    const { legId, dialled } = incoming;
+    const plan =
+      this.#planReplacing(incoming, peer) ?? dialPlan.planCall(peer, dialled, incoming.claimedNumber);
+    if (plan.kind === 'command') this.#handleFeatureCode(incoming, peer, plan.command);
+    else if (plan.kind === 'refuse') {
+      const written = { ...incoming, dialled: this.#redactPin(dialled) };
+      log.info(
+        { leg: legId, dialled: written.dialled, reason: plan.reason.key },
+        'call rejected by the dial plan',
+      );
+      signalling.refuse(legId, plan.status);
+      this.#recordRejected(written, peer, plan.status);
+    } else if (incoming.sdp !== '') this.#open(incoming, peer, plan);
+    else
+      this.#answerFirst(incoming, peer, plan).catch((error: unknown) => {
+        log.error({ err: error, leg: legId }, 'failed to set up a call without an SDP offer; hanging up');
+        signalling.end(legId);
+      });
+  }
+
+  /**
+   * Rejects an INVITE with Replaces from a phone; the named dialog continues (RFC 3891 3). Phones transfer with REFER
+   * instead. From a trunk, such an INVITE is served as an ordinary call, because rejecting it could leave the caller
+   * disconnected.
+   */
+  #planReplacing({ replaced }: IncomingCall, peer: Peer): RoutePlan | undefined {
+    if (replaced === undefined || peer.kind === 'trunk') return undefined;
+    const status = this.#options.signalling.findReplaced(replaced) === undefined ? 481 : 488;
+    return { kind: 'refuse', status, reason: { key: 'route.replaces', ruleId: undefined, values: {} } };
+  }
+
+  #redactPin(dialled: string): string {
+    return withoutPin(dialled, this.#options.telephony.featureCodes);
+  }
+
+  #handleFeatureCode(incoming: IncomingCall, peer: Peer, command: FeatureCommand): void {
+    const { phones, signalling } = this.#options;
+    if (peer.kind === 'seat')
+      phones.onFeatureCode(incoming, peer.seat, command, this.#homeOf(incoming.localAddress));
+    else signalling.refuse(incoming.legId, 404);
+  }
+
+  /**
+   * Applies admission control and rejects the INVITE if it fails.
+   * @returns false if the call was rejected.
+   */
+  #admit(incoming: IncomingCall, peer: Peer, plan: RoutePlan): boolean {
+    const { admission, signalling } = this.#options;
+    const rejection = admission.check(incoming, peer, plan);
+    if (rejection === undefined) return true;
+    signalling.refuse(incoming.legId, rejection.status, rejection.retryAfterSeconds);
+    if (rejection.needsCdr) this.#recordRejectedThrottled(incoming, peer, rejection.status);
+    return false;
+  }
+
+  #open(incoming: IncomingCall, peer: Peer, plan: CallPlan): void {
+    const { calls, legs } = this.#options;
+    const { callId } = incoming;
+    if (!this.#admit(incoming, peer, plan)) return;
+    const call = calls.open(this.#prepare(incoming, peer, plan));
+    legs.attach(callerLegId(callId), call);
+    this.applyPlan(call, plan);
+  }
+
+  /** Handles an INVITE without SDP: answers with our own offer, then routes the caller as already answered. */
+  async #answerFirst(incoming: IncomingCall, peer: Peer, plan: CallPlan): Promise<void> {
+    if (!this.#admit(incoming, peer, plan)) return;
+    const { calls, delayedOffers } = this.#options;
+    const { callId, legId, localAddress } = incoming;
+    const mediaCallId = calls.newMediaCallId(callId);
+    const isEmergency = plan.kind === 'queue' && plan.place.trigger !== undefined;
+    const leg = { mediaCallId, legTag: legId, home: this.#homeOf(localAddress), isEmergency };
+    const profile = peer.kind === 'trunk' ? peer.trunk.media : peer.seat.media;
+    const outcome = await delayedOffers.answer(leg, profile, localAddress);
+    if (outcome.kind === 'answered') {
+      const { sdp, hasRelay } = outcome;
+      this.#openAnswered({ ...incoming, sdp }, peer, { mediaCallId, hasRelay });
+    } else if (outcome.kind === 'refused') this.#recordRejected(incoming, peer, outcome.status);
+    else this.#recordEnded(incoming, peer, 'abandoned', {});
+  }
+
+  /**
+   * Opens and routes a call whose caller has already been answered.
+   * @param media The existing rtpengine session; undefined if the call was first treated as a test call, which had its
+   *   own session.
+   */
+  #openAnswered(
+    incoming: IncomingCall,
+    peer: Peer,
+    media?: { readonly mediaCallId: string; readonly hasRelay: boolean },
+  ): void {
+    const { calls, legs, dialPlan, signalling } = this.#options;
+    const { dialled, callId, legId } = incoming;
+    const plan = dialPlan.planCall(peer, dialled, incoming.claimedNumber);
+    if (plan.kind === 'refuse' || plan.kind === 'command') {
+      signalling.end(legId);
+      this.#recordRejected(incoming, peer, 480);
+      return;
+    }
+    const state = this.#prepare(incoming, peer, plan);
+    const answered = { ...state, caller: { ...state.caller, isAnswered: true } };
+    const call = calls.open(media === undefined ? answered : { ...answered, mediaCallId: media.mediaCallId });
+    if (media?.hasRelay === false) call.answeredWithoutRelay();
+    legs.attach(callerLegId(callId), call);
+    if (media === undefined) call.apply({ kind: 'mediaLost' });
+    this.applyPlan(call, plan);
+    if (plan.kind === 'queue') call.apply({ kind: 'callerAnswered' });
+  }
+
+  #prepare(incoming: IncomingCall, peer: Peer, plan: RoutePlan | undefined): CallState {
+    const { callId, sipCallId, sdp, dialled, localAddress } = incoming;
+    const party = partyOf(incoming, peer);
+    const direction =
+      peer.kind === 'trunk' ? 'inbound' : plan?.kind === 'dial' && plan.isOutbound ? 'outbound' : 'internal';
+    const home = this.#homeOf(localAddress);
+    const mediaCallId = this.#options.calls.newMediaCallId(callId);
+    const call = { callId, sipCallId, home, direction, mediaCallId, party, sdp, dialled } as const;
+    return openCall(call, this.#options.clock.wallMs());
+  }
+
+  #homeOf(address: string): string {
+    const { serviceAddresses, node } = this.#options;
+    for (const [home, one] of serviceAddresses) if (one === address) return home;
+    return node;
+  }
+
+  #applyQueuePlan(call: CallSession, plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): void {
+    const event = firstEventOf(
+      plan.kind === 'queue'
+        ? { ...plan, place: this.#options.callbackCalls.inheritPosition(call.state, plan.place) }
+        : plan,
+    );
+    if (plan.kind !== 'queue' || plan.place.trigger === undefined) {
+      call.apply(event);
+      return;
+    }
+    const decision = { action: { kind: 'emergency' }, reason: plan.reason } as const;
+    const { callId } = call.state;
+    const triggerId = this.#options.observer.onTrigger(callId, { kind: 'number' }, decision, 'done');
+    call.apply(event);
+    call.apply({ kind: 'triggerNoted', triggerId });
+  }
+
+  /** Writes a CDR for a rejected call, rate-limited so that a flood cannot overload the disk. */
+  #recordRejectedThrottled(incoming: IncomingCall, peer: Peer, status: number): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs - this.#lastRejectedCdrMs < REJECTED_CDR_INTERVAL_MS) return;
+    this.#lastRejectedCdrMs = nowMs;
+    this.#recordRejected(incoming, peer, status);
+  }
+
+  /** Writes a CDR for a rejected call so that the failure can be investigated later. */
+  #recordRejected(incoming: IncomingCall, peer: Peer, status: number): void {
+    this.#recordEnded(incoming, peer, 'refused', { status: String(status) });
+  }
+
+  /** Writes a CDR for a call that ended before it was set up. */
+  #recordEnded(incoming: IncomingCall, peer: Peer, reason: EndReason, detail: CallStep['detail']): void {
+    const { calls, observer } = this.#options;
+    calls.countRejected();
+    const state = this.#prepare(incoming, peer, undefined);
+    const ended: CallState = { ...state, name: 'ended', endReason: reason };
+    observer.onState(state);
+    observer.onStep(ended, { kind: 'ended', detail: { reason, ...detail } });
+    observer.onClosed(ended, reason, undefined);
+  }
+
+  /**
+   * Catches errors in timers and promises. They would crash the process, and the next process would receive the same
+   * INVITE.
+   */
+  #safely(legId: string, act: () => void): void {
+    const { log, signalling } = this.#options;
+    try {
+      act();
+    } catch (error) {
+      log.error({ err: error, leg: legId }, 'failed to route a call; rejecting it');
+      signalling.refuse(legId, 500);
+      signalling.end(legId);
+    }
+  }
+}
+
+function firstEventOf(plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): CallEvent {
+  if (plan.kind === 'closed') return { kind: 'departmentClosed' };
+  const { ruleId: rule } = plan.reason;
+  return { kind: 'queued', place: plan.place, ...(rule === undefined ? {} : { rule }) };
+}

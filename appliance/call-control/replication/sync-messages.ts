@@ -1,0 +1,36 @@
+/** Builds the part of a full resync that is otherwise sent only on change. */
+import type { BlfNotifier } from '../agents/blf-notifier.js';
+import type { PhoneRequests } from '../agents/phone-requests.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { Admission } from '../inbound/admission.js';
+import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
+import type { PartnerMessage } from './partner-messages.js';
+
+interface SyncedParts {
+  readonly calls: Pick<CallRegistry, 'states'>;
+  readonly admission: Pick<Admission, 'isDraining'>;
+  readonly lines: Pick<TrunkCapacity, 'inUse'>;
+  readonly blf: Pick<BlfNotifier, 'ringing'>;
+  readonly phones: Pick<PhoneRequests, 'dialling'>;
+  readonly tests: Pick<TestCalls, 'results'>;
+}
+
+export function buildSyncMessages({
+  calls,
+  admission,
+  lines,
+  blf,
+  phones,
+  tests,
+}: SyncedParts): readonly PartnerMessage[] {
+  const unanswered = calls.states.filter(({ caller }) => !caller.isAnswered);
+  return [
+    { kind: 'drained', isDrained: admission.isDraining },
+    { kind: 'lines', lines: lines.inUse },
+    { kind: 'ringing', seatIds: blf.ringing },
+    { kind: 'dialling', seatIds: phones.dialling },
+    ...unanswered.map(({ callId, sipCallId }) => ({ kind: 'unanswered', callId, sipCallId }) as const),
+    ...tests.results.map((status) => ({ kind: 'testResult', status }) as const),
+  ];
+}

@@ -1,0 +1,78 @@
+/** Holds the active routing configuration and applies the pure routing rules to it at the current time. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
+import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import { localTimeOf } from './local-time.js';
+import { closedUntil } from './model/business-hours.js';
+import type { Peer } from './model/peer.js';
+import { mayCallBack, planRoute, planTransfer, type RoutePlan, type RouteQuery } from './model/plan-route.js';
+import type { RoutingConfig } from './model/routing-types.js';
+
+/** The route plans that result in a call. */
+export type CallPlan = Extract<RoutePlan, { kind: 'queue' | 'dial' | 'closed' }>;
+
+export interface DialPlanOptions {
+  readonly telephony: Telephony;
+  readonly routing: RoutingConfig;
+  readonly findByExtension: RouteQuery['findByExtension'];
+  readonly clock: Clock;
+}
+
+export class DialPlan {
+  readonly #options: DialPlanOptions;
+  #routing: RoutingConfig;
+
+  constructor(options: DialPlanOptions) {
+    this.#options = options;
+    this.#routing = options.routing;
+  }
+
+  /** The active routing configuration. A new version applies from the next call. */
+  get routing(): RoutingConfig {
+    return this.#routing;
+  }
+
+  setRouting(routing: RoutingConfig): void {
+    this.#routing = routing;
+  }
+
+  planCall(peer: Peer, dialled: string, callerNumber: string): RoutePlan {
+    const seat = peer.kind === 'seat' ? peer.seat : undefined;
+    return planRoute(peer.kind, this.#query(dialled, callerNumber, seat));
+  }
+
+  /** Plans a transfer or a forward by this seat. */
+  planTransfer(dialled: string, seat: TelephonySeat | undefined): RoutePlan {
+    return planTransfer(this.#query(dialled, '', seat));
+  }
+
+  mayCallBack(number: string, isUrgent: boolean): boolean {
+    return mayCallBack(this.#query(number, '', undefined), isUrgent);
+  }
+
+  /** Returns the wall-clock time in milliseconds at which the department next opens; undefined if it is open. */
+  closedUntil(departmentId: string): number | undefined {
+    const department = this.#routing.departments.find(({ id }) => id === departmentId);
+    return closedUntil(department?.hours, this.#options.clock.wallMs(), localTimeOf);
+  }
+
+  /** Normalises a number; one that does not fit the number plan is returned unchanged. */
+  normalise(number: string): string {
+    return normaliseNumber(number, this.#routing.numberPlan) ?? number;
+  }
+
+  #query(dialled: string, callerNumber: string, seat: TelephonySeat | undefined): RouteQuery {
+    const { telephony, findByExtension, clock } = this.#options;
+    const nowWallMs = clock.wallMs();
+    return {
+      telephony,
+      routing: this.#routing,
+      dialled,
+      callerNumber,
+      nowWallMs,
+      at: localTimeOf(nowWallMs),
+      callsOutside: seat?.callsOutside !== false,
+      findByExtension,
+    };
+  }
+}
