@@ -1,5 +1,5 @@
 /** Describes the details of an audit entry in plain language. Pure. */
-import type { TextKey } from '../../../ui/texts-zh.js';
+import type { TextKey } from '../../../ui/messages.js';
 import type { Translator } from '../../calls/model/describe-call.js';
 
 type Detail = Readonly<Record<string, string>>;
