@@ -22,7 +22,7 @@ class Bench {
   readonly partner = {
     isSynced: true,
     isUp: true,
-    tell: (message: PartnerMessage) => void this.told.push(message),
+    send: (message: PartnerMessage) => void this.told.push(message),
   };
   readonly reconciler: Reconciler;
 

@@ -33,7 +33,7 @@ class Bench {
   /** The reasons of the released seat holds. */
   readonly released: string[] = [];
   readonly seats = {
-    together: (change: () => void) => {
+    batch: (change: () => void) => {
       change();
     },
     setHolder: () => undefined,
@@ -41,7 +41,7 @@ class Bench {
     areAllOurs: false,
   };
 
-  readonly partner = { isUp: false, tell: () => undefined };
+  readonly partner = { isUp: false, send: () => undefined };
   /** Resolves when rtpengine responds. */
   relay = Promise.resolve();
   /** Resolves when the SIP engine reports its dialogs. */
