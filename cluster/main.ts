@@ -10,10 +10,12 @@ import { access, readFile } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
 import { describeErrorChain, isOperatingError } from './base/errors.js';
 import { createIdSource } from './base/ids.js';
-import { callRpc, serveRpc, type RpcMethods, type RpcParams } from './base/local-rpc.js';
+import { serveRpc } from './base/local-rpc.js';
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
+import { implement, socketClient, type Handlers } from './contracts/contract.js';
+import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
 import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
@@ -203,9 +205,11 @@ const NEEDED_FOR_CALLS = ['redis-own', 'rtpengine', 'sip-engine', 'calls'];
 /** Returns the daemon fault, if any, that makes this node unready for a service address. */
 function findFault(health: HealthMonitor, failure: PersistentFailureDetector): string | undefined {
   const down = health.last.find(({ name, state }) => NEEDED_FOR_CALLS.includes(name) && state === 'down');
-  if (down !== undefined) return `its ${down.name} does not work`;
+  if (down !== undefined) return `its ${down.name} service is down`;
   // Stay unready while the service may still be flapping, or the partner would hand over the address in vain.
-  return failure.failing === undefined ? undefined : `its ${failure.failing} has just been away for long`;
+  return failure.failing === undefined
+    ? undefined
+    : `its ${failure.failing} service has just had a long outage`;
 }
 
 /** Takes its dependencies lazily: they are opened after ownership, which is more urgent at start-up. */
@@ -218,7 +222,7 @@ function openReadiness(
   const { own, clock } = context;
   return new Readiness({
     readSelfTest: async () => {
-      const text = await live().request('tell the self-test', (client) =>
+      const text = await live().request('read the self-test result', (client) =>
         client.hGet('facts/selfTest', own.id),
       );
       return text ?? undefined;
@@ -288,7 +292,10 @@ function describe(
         }));
   const lostPaths = known
     .filter(({ isPathLost }) => isPathLost)
-    .map(({ address }) => `heartbeat path lost: the partner holds ${address} and its adverts do not arrive`);
+    .map(
+      ({ address }) =>
+        `heartbeat path lost: the partner holds ${address} but its VRRP advertisements are not arriving`,
+    );
   const alarms = [...(handOver?.alarms ?? []), ...lostPaths];
   const daemons = health.last;
   const sentence = describeNode(daemons, serviceAddresses, alarms);
@@ -303,27 +310,20 @@ function describe(
 }
 
 const FAILURES = {
-  notPrepared: 'the partner did not put it on its interface in time',
-  notTaken: 'the partner did not become its owner in time',
-  lost: 'this node lost it meanwhile',
+  notPrepared: 'the partner did not add the address to its interface in time',
+  notTaken: 'the partner did not take ownership in time',
+  lost: 'this node lost the address during the move',
 } as const;
 
-async function move(ownership: Ownership | null, params: RpcParams, id: string): Promise<unknown> {
-  const { home } = params;
-  if (typeof home !== 'string') {
-    throw clusterErrors.NODE_BAD_ORDER({
-      field: 'home',
-      problem: 'give the node whose address shall be moved',
-    });
-  }
+async function move(ownership: Ownership | null, home: string, id: string): Promise<{ moved: string }> {
   if (ownership === null)
-    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none: it has no partner' });
+    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none (this node has no partner)' });
   const how = await ownership.move(home, id);
   if (how !== 'moved') throw clusterErrors.NODE_MOVE_FAILED({ address: `of ${home}`, reason: FAILURES[how] });
   return { moved: home };
 }
 
-async function restart({ site, node, clock }: NodeContext, { service }: RpcParams): Promise<unknown> {
+async function restart({ site, node, clock }: NodeContext, service: string): Promise<{ restarted: string }> {
   const planned = planServices(site, node).map(({ name }) => name);
   const services = RESTARTABLE.filter((name) => planned.includes(name));
   await requestRestart(service, { folder: restartFolder(node), services, clock });
@@ -332,14 +332,14 @@ async function restart({ site, node, clock }: NodeContext, { service }: RpcParam
 
 async function restartRelay(context: NodeContext): Promise<void> {
   const { log } = context;
-  log.error('the media relay has stood still, and its calls are silent: it is started anew');
+  log.error('rtpengine has stalled and its calls have no audio; restarting it');
   for (let triesLeft = RESTART_TRIES; triesLeft > 0; triesLeft -= 1) {
     try {
-      await restart(context, { service: 'rtpengine' });
+      await restart(context, 'rtpengine');
       return;
     } catch (error) {
       // A node that has just been stalled as a whole picks up restart requests late.
-      log.error({ err: error, triesLeft }, 'the media relay was not started anew');
+      log.error({ err: error, triesLeft }, 'could not restart rtpengine');
     }
   }
 }
@@ -369,7 +369,8 @@ async function keepReporting(
       await writeNodeReport(path, describe(context, monitors));
       isFailing = false;
     } catch (error) {
-      if (!isFailing) log.warn({ err: error }, 'node report cannot be written, not logged again');
+      if (!isFailing)
+        log.warn({ err: error }, 'cannot write the node report; further failures are not logged');
       isFailing = true;
     }
     await clock.sleep(HEALTH_INTERVAL_MS);
@@ -392,7 +393,7 @@ async function guardReplica(context: NodeContext, ownership: Ownership): Promise
   for (;;) {
     const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
     await guard.check(held).catch((error: unknown) => {
-      log.debug({ err: error }, 'live state is away, its copy stays as it is');
+      log.debug({ err: error }, 'live state is unavailable; leaving the replica unchanged');
     });
     await clock.sleep(REPLICA_CHECK_INTERVAL_MS);
   }
@@ -440,15 +441,18 @@ async function main(): Promise<void> {
   const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
   const monitors = { health, majority, voters: openVoterMonitor(context), ownership, standing, handOver };
-  const methods: RpcMethods = {
+  const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {
       standing?.confirm();
       return { confirmed: own.id };
     },
     status: () => ({ ...describe(context, monitors), ownership: ownership?.status() ?? [] }),
-    move: (params) => move(ownership, params, nextId()),
-    restart: (params) => restart(context, params),
+    move: ({ home }) => move(ownership, home, nextId()),
+    restart: ({ service }) => restart(context, service),
   };
+  const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>
+    clusterErrors.NODE_BAD_ORDER({ field, problem: `expected ${expected}` }),
+  );
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
@@ -458,9 +462,10 @@ async function main(): Promise<void> {
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
-  notify.ready('node service decides');
+  notify.ready('node service is ready');
+  const self = socketClient<NodeServiceContract>({ path: socket, deadlineMs: LIVENESS_TIMEOUT_MS, clock });
   notify.startWatchdog(async () => {
-    await callRpc({ path: socket, method: 'status', deadlineMs: LIVENESS_TIMEOUT_MS, clock });
+    await self('status');
     return (ownership?.sincePollMs ?? 0) < LIVENESS_TIMEOUT_MS;
   });
 

@@ -267,7 +267,7 @@ async function main(): Promise<void> {
   // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
   const isOurs = (): boolean => own.place === 'site' && findTaskRunner(live.picture().addresses) === own.id;
-  const ask: TestCallsTaskOptions['ask'] = (method, params) => orders.ask('calls', method, params);
+  const ask: TestCallsTaskOptions['ask'] = (method, ...args) => orders.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const tasks = startSchedule(
     [
@@ -280,7 +280,7 @@ async function main(): Promise<void> {
   if (identity.isFirst)
     // The code is for the installer. It becomes invalid once the first account exists.
     process.stdout.write(
-      `no account yet: open the panel and make the first with the one-time code ${firstCode.text}\n`,
+      `no account yet: open the panel and create the first one with the one-time code ${firstCode.text}\n`,
     );
 
   const { panel: port } = site.ports;

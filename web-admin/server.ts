@@ -26,7 +26,8 @@ import type { SettingsView } from './features/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { panelErrors } from './errors.js';
 import type { Identity } from './auth/identity.js';
-import type { LiveMonitor, CommandsPort, PeersPort } from './site-state/live-monitor.js';
+import type { CommandsPort } from './site-state/commands-port.js';
+import type { LiveMonitor, PeersPort } from './site-state/live-monitor.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import type { PromptsPort } from './features/prompts/prompt-port.js';
@@ -135,7 +136,7 @@ async function addDescription(server: FastifyInstance, { settings }: PanelOption
       info: {
         title: 'Wardline',
         version: settings.version,
-        description: 'Whoever changes something sends the header x-wardline: 1.',
+        description: 'Requests that change state must send the header x-wardline: 1.',
       },
       components: { securitySchemes: SECURITY_SCHEMES },
     },

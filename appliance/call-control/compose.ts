@@ -85,13 +85,13 @@ export interface CallControlOptions {
 
 type Parts = Readonly<ReturnType<typeof createParts>>;
 
-/** The parts of call control. Code in a feature folder declares the few that it needs instead of importing this type. */
+/** The parts of call control. A feature folder declares the few that it needs instead of importing this type. */
 export interface CallControlParts extends Parts {
   /** Receives the events of the SIP adapter. */
   readonly sip: SignallingListener;
   start(): void;
   stop(): void;
-  /** Shifts stored wall-clock times after a clock step, so that waiting, talk and registration durations do not change. */
+  /** Shifts stored wall-clock times after a clock step, so that durations do not change. */
   onClockSet(byMs: number): void;
   /**
    * Replaces the routing configuration. Queued callers keep their position and waiting time, even if their department

@@ -41,7 +41,7 @@ export async function probeDaemon(probe: DaemonProbe, clock: Clock): Promise<Dae
   let timer: Timer | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     timer = clock.schedule(2 * PROBE_DEADLINE_MS, () => {
-      reject(new NoResponseError('gives no answer'));
+      reject(new NoResponseError('not responding'));
     });
   });
   try {
@@ -66,7 +66,7 @@ export function rqliteProbe(store: RqliteClient): DaemonProbe {
       if (leaderId === '') return { state: 'starting', detail: `no leader, term ${String(term)}` };
       const role = state === 'Leader' ? 'leader' : `follows ${leaderId}`;
       if (!(await store.isReady(SYNC_CHECK_TIMEOUT_MS))) {
-        return { state: 'starting', detail: `${role}, term ${String(term)}, not in step with it` };
+        return { state: 'starting', detail: `${role}, term ${String(term)}, not in sync` };
       }
       return { state: 'up', detail: `${role}, term ${String(term)}` };
     },
@@ -92,7 +92,7 @@ function getText(port: number, path: string): Promise<string> {
         });
         response.on('error', reject);
         response.on('close', () => {
-          reject(new Error(`the answer on port ${String(port)} broke off`));
+          reject(new Error(`the response on port ${String(port)} was truncated`));
         });
       },
     );
@@ -108,13 +108,13 @@ export function rtpengineProbe(port: number): DaemonProbe {
     ask: async () => {
       const text = await getText(port, '/ping');
       return text.trim() === 'pong'
-        ? { state: 'up', detail: 'answers' }
-        : { state: 'down', detail: `answers "${text.slice(0, 40)}"` };
+        ? { state: 'up', detail: 'responding' }
+        : { state: 'down', detail: `unexpected response "${text.slice(0, 40)}"` };
     },
   };
 }
 
-const GONE = 'its process is gone';
+const GONE = 'process not running';
 
 /**
  * Checks whether a process listens at the endpoint. An overloaded or stalled process passes, because the kernel accepts
@@ -128,7 +128,7 @@ export function listenerProbe(name: string, endpoint: NetConnectOpts): DaemonPro
         const socket = createConnection(endpoint);
         socket.once('connect', () => {
           socket.destroy();
-          resolve({ state: 'up', detail: 'runs' });
+          resolve({ state: 'up', detail: 'running' });
         });
         socket.once('error', (error: NodeJS.ErrnoException) => {
           const isGone = error.code === 'ECONNREFUSED' || error.code === 'ENOENT';
@@ -150,7 +150,7 @@ export function keepalivedProbe(files: { readonly pid: string; readonly verdict:
       if (refusal !== '') return Promise.resolve({ state: 'down', detail: refusal });
       const pid = readFileSync(files.pid, 'utf8').trim();
       return Promise.resolve(
-        existsSync(`/proc/${pid}`) ? { state: 'up', detail: 'runs' } : { state: 'down', detail: GONE },
+        existsSync(`/proc/${pid}`) ? { state: 'up', detail: 'running' } : { state: 'down', detail: GONE },
       );
     },
   };

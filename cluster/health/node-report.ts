@@ -51,7 +51,7 @@ export function describeNode(
   const problems = [...alarms, ...(down.length > 0 ? [`down: ${listed(down)}`] : [])];
   if (problems.length > 0) return `${holds}; ${problems.join('; ')}`;
   if (starting.length > 0) return `${holds}; ${listed(starting)}`;
-  return `${holds}; every daemon answers`;
+  return `${holds}; all services are up`;
 }
 
 /**

@@ -40,7 +40,7 @@ export class Readiness {
 
   async check(): Promise<void> {
     const fault = this.#options.findFault();
-    if (await this.#detectDuplicateNode()) this.#why = 'another machine answers for its address';
+    if (await this.#detectDuplicateNode()) this.#why = 'another machine is using its IP address';
     else this.#why = fault ?? (await this.#selfTest());
   }
 
@@ -48,11 +48,11 @@ export class Readiness {
     const { readSelfTest } = this.#options;
     try {
       const text = await readSelfTest();
-      if (text === undefined) return 'its call control has made no call to itself yet';
+      if (text === undefined) return 'its call control has not completed a self-test yet';
       const { why } = JSON.parse(text) as { readonly why?: unknown };
       return typeof why === 'string' ? why : undefined;
     } catch {
-      return 'its live state does not answer';
+      return 'its live state is not responding';
     }
   }
 

@@ -69,7 +69,7 @@ export class RedisConnection {
     const connected = this.#client.connect().catch((error: unknown) => {
       // This happens only if the client is closed before it first connects. The `error` handler logs connection
       // failures.
-      this.#options.log.debug({ err: error }, 'redis connection ended before it was made');
+      this.#options.log.debug({ err: error }, 'redis connection closed before it was established');
     });
     const { clock, deadlineMs } = this.#options;
     await new Promise<void>((resolve) => {
@@ -116,14 +116,14 @@ export class RedisConnection {
     if (this.#timeouts < TIMEOUTS_MAX || this.#isClosed) return;
     this.#timeouts = 0;
     const { log, port } = this.#options;
-    log.warn({ port }, 'redis answers nothing, connecting anew');
+    log.warn({ port }, 'redis is not responding; reconnecting');
     const silent = this.#client;
     this.#client = this.#makeClient();
     void this.open();
     try {
       silent.destroy();
     } catch (error) {
-      log.debug({ err: error }, 'the silent connection had ended already');
+      log.debug({ err: error }, 'the unresponsive redis connection was already closed');
     }
   }
 
@@ -138,7 +138,8 @@ export class RedisConnection {
       disableOfflineQueue: true,
     });
     client.on('error', (error: unknown) => {
-      if (!this.#isFailing) log.warn({ err: error, port }, 'redis is away, not logged again');
+      if (!this.#isFailing)
+        log.warn({ err: error, port }, 'redis is unavailable; further failures are not logged');
       this.#isFailing = true;
       if (client === this.#client) this.#options.onDown?.();
     });

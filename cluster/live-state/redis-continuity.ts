@@ -242,7 +242,7 @@ export class RedisContinuity {
   #drop(): void {
     this.#log.warn(
       { size: this.#unsent.size },
-      'live state is away for too long, records are put again later',
+      'live state has been unavailable for too long; records will be rewritten later',
     );
     this.#unsent.clear();
     this.#isIncomplete = true;
@@ -276,7 +276,7 @@ export class RedisContinuity {
     if (sendsWait) this.#rounds.startRound();
     this.#counters.exchanges += 1;
     try {
-      const held = await this.#own.request('take records', (client) =>
+      const held = await this.#own.request('store records', (client) =>
         runExchange(client, changes, sendsWait ? MISS_MS : undefined),
       );
       if (sendsWait) this.#rounds.finishRound(held > 0);
@@ -289,7 +289,8 @@ export class RedisContinuity {
   /** Handles a failure of the local Redis: calls stop waiting, and Redis is retried until it accepts a write. */
   #markUnavailable(error?: unknown): void {
     if (this.#isClosed) return;
-    if (this.#state.name !== 'away') this.#log.warn({ err: error }, 'live state is away, calls do not wait');
+    if (this.#state.name !== 'away')
+      this.#log.warn({ err: error }, 'live state is unavailable; calls continue without it');
     this.#step({ kind: 'lost' });
     this.#resumeLater();
   }
@@ -309,7 +310,7 @@ export class RedisContinuity {
       if (leftovers !== undefined) this.#resync(leftovers);
       this.#wake();
     } catch (error) {
-      this.#log.debug({ err: error }, 'live state is still away');
+      this.#log.debug({ err: error }, 'live state is still unavailable');
       this.#resumeLater();
     } finally {
       this.#isResuming = false;
@@ -322,7 +323,7 @@ export class RedisContinuity {
    * @throws LIVE_STATE_AWAY
    */
   async #handshake(): Promise<readonly RecordChange[] | undefined> {
-    const [info, clientId] = await this.#own.request('take a write', (client) =>
+    const [info, clientId] = await this.#own.request('accept a write', (client) =>
       Promise.all([client.info('server'), client.clientId(), client.set(PROBE_KEY, 'own')]),
     );
     const runId = parseRedisInfo(info).get('run_id');
@@ -342,7 +343,7 @@ export class RedisContinuity {
     const before = this.#clientId;
     if (before === undefined || before === clientId) return;
     const words = ['CLIENT', 'KILL', 'ID', String(before)];
-    await this.#own.request('end the connection before', (client) => client.sendCommand(words));
+    await this.#own.request('close the previous connection', (client) => client.sendCommand(words));
   }
 
   async #readStored(): Promise<readonly RecordChange[]> {
@@ -358,7 +359,7 @@ export class RedisContinuity {
    * unavailable, and their calls must not be revived.
    */
   #resync(stored: readonly RecordChange[]): void {
-    this.#log.warn('live state has lost records, all are put again');
+    this.#log.warn('live state has lost records; rewriting all of them');
     this.#unsent.clear();
     this.#isIncomplete = false;
     this.#counters.resets += 1;
@@ -375,7 +376,7 @@ export class RedisContinuity {
     if (name === before) return;
     if (name !== 'paired') this.#rounds.releaseAll();
     if (name === 'alone') this.#enterAlone(before);
-    if (name === 'paired') this.#log.info('the partner holds the records');
+    if (name === 'paired') this.#log.info('the partner is acknowledging replicated records');
     for (const listener of this.#stateListeners) {
       this.#notify(() => {
         listener(name);
@@ -385,7 +386,9 @@ export class RedisContinuity {
 
   #enterAlone(before: PairState['name']): void {
     if (before === 'paired')
-      this.#log.warn('the partner does not hold the records in time, calls do not wait');
+      this.#log.warn(
+        'the partner did not acknowledge replicated records in time; calls continue without waiting',
+      );
     void this.#probe();
   }
 
@@ -407,12 +410,12 @@ export class RedisContinuity {
   async #measureAck(): Promise<number | undefined> {
     const startMs = this.#clock.monotonicMs();
     try {
-      const [, held] = await this.#probing.request('hold a probe', (client) =>
+      const [, held] = await this.#probing.request('replicate a probe', (client) =>
         Promise.all([client.set(PROBE_KEY, 'pair'), client.wait(1, MISS_MS)]),
       );
       return held > 0 ? this.#clock.monotonicMs() - startMs : undefined;
     } catch (error) {
-      this.#log.debug({ err: error }, 'the probe was not answered');
+      this.#log.debug({ err: error }, 'the replication probe was not acknowledged');
       return undefined;
     }
   }
@@ -421,7 +424,7 @@ export class RedisContinuity {
     try {
       listener();
     } catch (error) {
-      this.#log.error({ err: error }, 'a listener of the live state failed');
+      this.#log.error({ err: error }, 'a live-state listener failed');
     }
   }
 }

@@ -111,13 +111,13 @@ export class RedisLiveRecords implements LiveRecordsPort {
   }
 
   async all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>> {
-    const texts = await this.#connection.request('tell its facts', (client) => client.hGetAll(keyOf(kind)));
+    const texts = await this.#connection.request('read records', (client) => client.hGetAll(keyOf(kind)));
     const records = new Map<string, unknown>();
     for (const [id, text] of Object.entries(texts)) {
       try {
         records.set(id, JSON.parse(text));
       } catch {
-        this.#options.log.error({ kind, id }, 'a damaged fact is left out');
+        this.#options.log.error({ kind, id }, 'skipped a corrupt live-state record');
       }
     }
     return records;
@@ -166,7 +166,7 @@ export class RedisLiveRecords implements LiveRecordsPort {
       await clock.sleep(BATCH_DELAY_MS);
       const taken = this.#take();
       try {
-        await this.#connection.request('store facts', (client) => {
+        await this.#connection.request('store records', (client) => {
           const batch = client.multi();
           for (const { kind, id, record } of taken) {
             if (record === undefined) batch.hDel(keyOf(kind), id);
@@ -176,7 +176,7 @@ export class RedisLiveRecords implements LiveRecordsPort {
         });
       } catch (error) {
         if (this.#isClosed) return;
-        log.debug({ err: error, count: taken.length }, 'facts are told again');
+        log.debug({ err: error, count: taken.length }, 'retrying the write of live-state records');
         for (const { kind, id } of taken) this.#change(kind, id);
         await clock.sleep(RETRY_MS);
       }

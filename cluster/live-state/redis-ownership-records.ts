@@ -29,7 +29,7 @@ export async function readOwnershipRecords(
   connection: RedisConnection,
   key = KEY,
 ): Promise<ReadonlyMap<string, string>> {
-  const record = await connection.request('answer for ownership', (client) => client.hGetAll(key));
+  const record = await connection.request('read the ownership records', (client) => client.hGetAll(key));
   return new Map(Object.entries(record));
 }
 
@@ -77,6 +77,6 @@ export class RedisOwnershipRecords implements OwnershipRecordsPort {
 
   async publish(texts: ReadonlyMap<string, string>): Promise<void> {
     const fields = Object.fromEntries(texts);
-    await this.#own.request('store the ownership facts', (client) => client.hSet(this.#key, fields));
+    await this.#own.request('store the ownership records', (client) => client.hSet(this.#key, fields));
   }
 }

@@ -75,9 +75,9 @@ export class RelayRecords {
       // Subscribe again after each reconnect. The same listener is registered only once.
       onUp: () => {
         connection
-          .request('listen to the relay', (client) => client.subscribe(channel, onWritten))
+          .request('subscribe to rtpengine records', (client) => client.subscribe(channel, onWritten))
           .catch((error: unknown) => {
-            options.log.debug({ err: error }, 'what the relay writes is not heard yet');
+            options.log.debug({ err: error }, 'not yet subscribed to rtpengine records');
           });
       },
     });
@@ -90,7 +90,7 @@ export class RelayRecords {
    */
   async read(mediaCallIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
     if (mediaCallIds.length === 0) return new Map();
-    const records = await this.#connection.request('tell calls of the relay', (client) =>
+    const records = await this.#connection.request('read rtpengine call records', (client) =>
       client.mGet([...mediaCallIds]),
     );
     return new Map(
@@ -108,7 +108,7 @@ export class RelayRecords {
    * @throws LIVE_STATE_AWAY
    */
   async complete(mediaCallId: string, record: string, more: string): Promise<void> {
-    await this.#connection.request('complete a call of the relay', (client) =>
+    await this.#connection.request('complete an rtpengine call record', (client) =>
       client.eval(COMPLETE_SCRIPT, {
         keys: [mediaCallId],
         arguments: [String(Buffer.byteLength(record)), more],
@@ -123,7 +123,7 @@ export class RelayRecords {
    * @throws LIVE_STATE_AWAY
    */
   async notifyLocal(mediaCallId: string): Promise<boolean> {
-    const notified = await this.#connection.request('tell a call of the relay here', (client) =>
+    const notified = await this.#connection.request('publish an rtpengine call record locally', (client) =>
       client.eval(NOTIFY_LOCAL_SCRIPT, {
         keys: [mediaCallId],
         arguments: [`__keyspace@${String(this.#database)}__:`],
@@ -138,7 +138,7 @@ export class RelayRecords {
    * @throws LIVE_STATE_AWAY
    */
   async renotify(mediaCallIds: readonly string[]): Promise<number> {
-    const notified = await this.#connection.request('tell calls of the relay again', (client) =>
+    const notified = await this.#connection.request('republish rtpengine call records', (client) =>
       client.eval(RENOTIFY_SCRIPT, { keys: [...mediaCallIds] }),
     );
     return Number(notified);

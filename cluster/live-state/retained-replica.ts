@@ -57,13 +57,16 @@ export class ReplicaGuard {
     const isKept = this.#sinceMs !== undefined && clock.monotonicMs() - this.#sinceMs < HOLD_TIMEOUT_MS;
     // A restarted replica has its password again, so keep clearing it while the replica is held.
     if (!isKept && this.#isKept === false) return;
-    await copy.request('keep its copy', (client) => client.configSet('masterauth', isKept ? '' : password));
-    if (isKept !== this.#isKept) log.info({ isKept }, "copy of the partner's live state");
+    await copy.request('update the replication settings', (client) =>
+      client.configSet('masterauth', isKept ? '' : password),
+    );
+    if (isKept !== this.#isKept)
+      log.info({ isKept }, "retention of the partner's live-state replica changed");
     this.#isKept = isKept;
   }
 
   async #isAdopted({ home, generation }: HeldAddress): Promise<boolean> {
-    const text = await this.#options.own.request('say what was taken over', (client) =>
+    const text = await this.#options.own.request('read the takeover record', (client) =>
       client.hGet('facts/takeover', home),
     );
     return generationOf(text ?? undefined) >= generation;

@@ -96,7 +96,7 @@ export class NodeLink {
     this.#heartbeatTimer?.cancel();
     this.#server?.close();
     this.#flush();
-    this.#drop('this node stops');
+    this.#drop('this node is stopping');
   }
 
   /**
@@ -120,7 +120,7 @@ export class NodeLink {
     if (socket === undefined || this.#sendBuffer === '') return;
     socket.write(this.#sendBuffer);
     this.#sendBuffer = '';
-    if (socket.writableLength > UNSENT_BYTES_MAX) this.#drop('the partner does not read');
+    if (socket.writableLength > UNSENT_BYTES_MAX) this.#drop('the partner is not reading');
   }
 
   #listen(): void {
@@ -138,7 +138,7 @@ export class NodeLink {
       log.debug({ err: error, address: socket.remoteAddress }, 'node link refused a connection');
     });
     server.on('error', (error) => {
-      log.error({ err: error, port }, 'node link cannot listen, it tries again');
+      log.error({ err: error, port }, 'node link cannot listen; retrying');
       void this.#options.clock.sleep(DIAL_TIMEOUT_MS).then(() => {
         if (!this.#isStopped) server.listen(port, own.address);
       });
@@ -185,7 +185,7 @@ export class NodeLink {
   /** Switches to a new connection. It replaces any previous one, which the partner has abandoned. */
   #adopt(socket: TLSSocket): void {
     const { log, partner, onUp } = this.#options;
-    if (this.#socket !== socket) this.#drop('the partner has connected anew');
+    if (this.#socket !== socket) this.#drop('the partner opened a new connection');
     this.#socket = socket;
     this.#pending = '';
     this.#missedHeartbeats = 0;
@@ -235,7 +235,7 @@ export class NodeLink {
       const isMessage = typeof message === 'object' && message !== null && 'kind' in message;
       if (isMessage) onMessage(message);
     } catch (error) {
-      log.error({ err: error }, 'a message of the partner is left out');
+      log.error({ err: error }, 'discarded a message from the partner');
     }
   }
 
@@ -244,7 +244,7 @@ export class NodeLink {
     this.#heartbeatTimer = clock.schedule(this.#options.heartbeatIntervalMs ?? HEARTBEAT_INTERVAL_MS, () => {
       if (this.#isStopped) return;
       if (this.#isUp) {
-        if (this.#missedHeartbeats >= MISSED_HEARTBEATS_MAX) this.#drop('nothing is heard of it');
+        if (this.#missedHeartbeats >= MISSED_HEARTBEATS_MAX) this.#drop('no heartbeat received');
         else this.#socket?.write(HEARTBEAT);
         this.#missedHeartbeats += 1;
       }

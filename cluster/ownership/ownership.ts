@@ -262,7 +262,9 @@ class AddressOwnership {
     if (unfit !== undefined) return `the partner cannot take it: ${unfit}`;
     const { partnerSilentMs } = this.#view();
     // A silent partner might still read the offer and take the address, and this node would never learn of it.
-    return partnerSilentMs >= DEAD_MS_MIN ? 'nothing has been heard of the partner: see its node' : undefined;
+    return partnerSilentMs >= DEAD_MS_MIN
+      ? 'no status has been received from the partner: check that node'
+      : undefined;
   }
 
   get #areClocksApart(): boolean {
@@ -273,7 +275,7 @@ class AddressOwnership {
     if (!this.#areClocksApart) return undefined;
     const aheadMs = this.#partnerAheadMs;
     const seconds = String(Math.round(Math.abs(aheadMs) / 1000));
-    return `the partner's clock is ${seconds} s ${aheadMs > 0 ? 'ahead' : 'behind'}: set the right time first`;
+    return `the partner's clock is ${seconds} s ${aheadMs > 0 ? 'ahead' : 'behind'}: synchronise the clocks first`;
   }
 
   poll(): void {
@@ -346,7 +348,7 @@ class AddressOwnership {
       this.#isWeightFailing = false;
     } catch (error) {
       const fields = { err: error, weight };
-      if (!this.#isWeightFailing) this.#options.log.error(fields, 'keepalived cannot be told who owns');
+      if (!this.#isWeightFailing) this.#options.log.error(fields, 'cannot publish ownership to keepalived');
       this.#isWeightFailing = true;
     }
   }
@@ -370,7 +372,7 @@ class AddressOwnership {
   }
 
   #take(): void {
-    this.#enqueue('put on the interface', async () => {
+    this.#enqueue('add to interface', async () => {
       // keepalived may have released the address while this step was queued.
       if (decideRepair(this.#state, { ...this.#view(), isOnInterface: false }) !== 'take') return;
       await this.#options.interface.take(this.address.address);
@@ -378,7 +380,7 @@ class AddressOwnership {
   }
 
   #drop(): void {
-    this.#enqueue('taken off the interface', async () => {
+    this.#enqueue('remove from interface', async () => {
       // keepalived may have become master while this step was queued.
       const isStillWrong = decideRepair(this.#state, this.#view()) === 'drop';
       if (isStillWrong) await this.#options.interface.drop(this.address.address);
@@ -393,7 +395,7 @@ class AddressOwnership {
     if (this.#wrongSinceMs === undefined || nowMs - this.#wrongSinceMs < REPAIR_MS_MIN) return;
     this.#wrongSinceMs = undefined;
     const fields = { home: this.address.home, state: this.#state.name, repair: wanted };
-    this.#options.log.warn(fields, 'the interface is not as it should be');
+    this.#options.log.warn(fields, 'the interface does not match the ownership state; repairing it');
     if (wanted === 'take') this.#take();
     else this.#drop();
   }
@@ -418,7 +420,7 @@ class AddressOwnership {
     void this.#options.heartbeat
       .isHeard(this.address.home)
       .catch((error: unknown) => {
-        this.#options.log.warn({ err: error }, 'adverts of the partner cannot be listened for');
+        this.#options.log.warn({ err: error }, "cannot listen for the partner's VRRP advertisements");
         return false;
       })
       .then((isHeard) => {
@@ -435,7 +437,10 @@ class AddressOwnership {
     if (this.#isPathLost || this.#missedListens < MISSED_LISTENS_MIN) return;
     this.#isPathLost = true;
     const { home } = this.address;
-    this.#options.log.error({ home }, 'heartbeat path lost: the partner is alive and is not heard');
+    this.#options.log.error(
+      { home },
+      'heartbeat path lost: the partner is alive but its VRRP advertisements are not arriving',
+    );
   }
 }
 
@@ -444,10 +449,10 @@ function whyNoMove(state: OwnershipState['name']): string | undefined {
     case 'Settled':
       return undefined;
     case 'Taker':
-      return 'the partner has not confirmed that this node owns it: it is away or still starting';
+      return 'the partner has not confirmed that this node owns it: the partner is unavailable or still starting';
     case 'Offering':
     case 'Leaving':
-      return 'it is being moved already';
+      return 'a move is already in progress';
     case 'Other':
     case 'Preparing':
     case 'Doubting':
@@ -547,7 +552,7 @@ export class Ownership {
    */
   async #read(): Promise<void> {
     this.#isReading = true;
-    await this.#withLiveState("partner's facts cannot be read", async () => {
+    await this.#withLiveState("cannot read the partner's ownership records", async () => {
       const texts = await this.#options.facts.readPartner();
       for (const [home, address] of this.#addresses)
         address.setPartner(parseOwnershipRecord(texts.get(home)));
@@ -556,7 +561,7 @@ export class Ownership {
   }
 
   async #remember(): Promise<void> {
-    await this.#withLiveState('own facts cannot be read', async () => {
+    await this.#withLiveState("cannot read this node's ownership records", async () => {
       const texts = await this.#options.facts.readOwn();
       for (const [home, address] of this.#addresses) address.remember(parseOwnershipRecord(texts.get(home)));
       this.#isOwnKnown = true;
@@ -568,7 +573,7 @@ export class Ownership {
     this.#isPublishing = true;
     if (!this.#isOwnKnown) await this.#remember();
     if (this.#isOwnKnown) {
-      await this.#withLiveState('own facts cannot be told', () => {
+      await this.#withLiveState("cannot publish this node's ownership records", () => {
         this.#heartbeat += 1;
         const { clock, whyUnready, isIsolated } = this.#options;
         const unfit = whyUnready();
@@ -593,7 +598,8 @@ export class Ownership {
       await work();
       this.#errors.delete(problem);
     } catch (error) {
-      if (!this.#errors.has(problem)) this.#options.log.warn({ err: error }, `${problem}, not logged again`);
+      if (!this.#errors.has(problem))
+        this.#options.log.warn({ err: error }, `${problem}; further failures are not logged`);
       this.#errors.add(problem);
     }
   }

@@ -34,9 +34,9 @@ const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { island: 500, fenc
 const STARTING_MS = 10_000;
 
 const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
-  full: 'this node may do everything',
-  island: 'this node is an island: neither its partner nor the DR site says that it may do everything',
-  fenced: 'this node is fenced: the DR site says that it serves the hospital',
+  full: 'this node is fully operational',
+  island: 'this node is isolated: neither its partner nor the DR site has confirmed its site role',
+  fenced: 'this node is fenced: the DR site reports that it is active',
 };
 
 /**
@@ -140,7 +140,7 @@ export class SiteRoleMonitor {
       await rename(`${file}.new`, file);
       this.#published = this.#role;
     } catch (error) {
-      log.error({ err: error }, 'the other processes cannot be told whether this node is an island');
+      log.error({ err: error }, 'cannot publish the site role to the other processes');
     }
   }
 }

@@ -125,7 +125,7 @@ export class RqliteClient implements StorePort {
     const failed = list.findIndex((result) => result['error'] !== undefined);
     if (failed >= 0) throw this.#refused(statements[failed], textOf(list[failed]?.['error']));
     if (list.length !== statements.length)
-      throw this.#unavailable('the answer has not one result per statement');
+      throw this.#unavailable('the response does not contain one result per statement');
     return list;
   }
 

@@ -32,8 +32,8 @@ import { readHostFacts } from './read-host-facts.js';
 import type { HostFacts } from './host-facts.js';
 
 const USAGE =
-  'usage: check-main.js SITE.json NODE.json [--telephony FILE --routing FILE] [--render DIR]\n' +
-  'A full node is rendered from all four documents.\n';
+  'usage: check-main.js SITE.json NODE.json [--telephony FILE --routing FILE] [--render ' +
+  'DIR]\nRendering a full node requires all four config files.\n';
 
 interface CheckArguments {
   readonly site: string;
@@ -90,13 +90,13 @@ async function main(): Promise<number> {
   });
   if (args.renderFolder !== undefined) {
     if (resolve(args.renderFolder) === '/' && isOtherMachine(facts, own))
-      process.stderr.write(`nothing is written: this machine does not have the address of node ${own.id}\n`);
+      process.stderr.write(`nothing was written: this machine does not have the address of node ${own.id}\n`);
     else
       await writeRendered([...renderNode(site, node, calls), ...renderSystem(site, node)], args.renderFolder);
   }
   if (facts.isClockSynchronised === undefined)
     process.stderr.write(
-      'warning: nobody could say whether time servers set the clock; see to it (chronyc tracking)\n',
+      'warning: could not determine whether the clock is synchronised; check it with "chronyc tracking"\n',
     );
   // Only a warning: a config that worked before must not stop an upgrade halfway.
   for (const one of calls === undefined ? [] : decidePasswordProblems(calls.telephony))

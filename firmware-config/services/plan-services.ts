@@ -53,7 +53,7 @@ function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
   return {
     ...COMMON,
     name: 'rqlited',
-    description: 'durable state, by Raft over all voters',
+    description: 'durable state, replicated by Raft',
     command: [node.paths.rqlited, ...rqlitedArguments(site, node)],
     user: 'rqlite',
     group: 'rqlite',
@@ -156,7 +156,7 @@ function planKeepalived(site: Site, node: NodeConfig): ServiceSpec {
   return {
     ...COMMON,
     name: 'keepalived',
-    description: 'moves the service addresses',
+    description: 'VRRP failover of the service addresses',
     command: [
       '/usr/sbin/keepalived',
       '--dont-fork',
@@ -197,7 +197,7 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
   return {
     ...COMMON,
     name: 'node',
-    description: 'node service: ownership of the service addresses, health',
+    description: 'node service: address ownership and health',
     command: ourCommand(node, 'node'),
     prepare: [
       ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
@@ -252,7 +252,7 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
   return {
     ...COMMON,
     name: 'admin',
-    description: 'panel of the node',
+    description: 'admin panel',
     // Nightly jobs run in the hospital's time zone.
     environment: { TZ: site.timeZone },
     command: ourCommand(node, 'admin'),

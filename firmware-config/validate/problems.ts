@@ -12,7 +12,7 @@ export interface Problem {
 
 /** Formats a problem as one line with its path, description and fix. */
 export function describeProblem({ path, problem, fix }: Problem): string {
-  return `${path === '' ? '(the document)' : path}: ${problem}. ${fix}`;
+  return `${path === '' ? '(top level)' : path}: ${problem}. ${fix}`;
 }
 
 /** The kinds of config that a node uses. */

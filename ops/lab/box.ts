@@ -8,8 +8,6 @@ import { existsSync } from 'node:fs';
 import { cp, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../cluster/base/clock.js';
-import type { RpcParams } from '../../cluster/base/local-rpc.js';
-import type { NodeReport } from '../../cluster/health/node-report.js';
 import type { OwnershipStatus } from '../../cluster/ownership/ownership.js';
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
@@ -19,6 +17,10 @@ import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import { findPartner, type Site } from '../../firmware-config/derive/site-nodes.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import type { CallControlContract } from '../../cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import type { NodeServiceStatus } from '../../cluster/contracts/node-service.js';
+import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
 import { getSpace, planBox, type BoxPlan } from './box-plan.js';
@@ -256,21 +258,29 @@ export class Box {
    * Calls an RPC method of a node's call control, as its panel would.
    * @throws The method's operational error, or LAB_NODE_OFF.
    */
-  requestCallControl(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).requestCallControl(method, params);
+  requestCallControl<Name extends MethodName<CallControlContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<CallControlContract[Name]>
+  ): Promise<ResultOf<CallControlContract[Name]>> {
+    return this.#getOn(nodeId).requestCallControl(method, ...args);
   }
 
   /**
    * Calls an RPC method of a node's SIP engine.
    * @throws The method's operational error, or LAB_NODE_OFF.
    */
-  requestEngine(nodeId: string, method: string, params: RpcParams = {}): Promise<unknown> {
-    return this.#getOn(nodeId).requestEngine(method, params);
+  requestEngine<Name extends MethodName<SipEngineContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<SipEngineContract[Name]>
+  ): Promise<ResultOf<SipEngineContract[Name]>> {
+    return this.#getOn(nodeId).requestEngine(method, ...args);
   }
 
   /** Returns the status that a node's node service reports. */
-  async nodeStatus(nodeId: string): Promise<NodeReport & { readonly ownership: readonly OwnershipStatus[] }> {
-    return (await this.#getOn(nodeId).requestNodeService('status')) as Awaited<ReturnType<Box['nodeStatus']>>;
+  async nodeStatus(nodeId: string): Promise<NodeServiceStatus> {
+    return this.#getOn(nodeId).requestNodeService('status');
   }
 
   /** Stalls the whole node for `forMs`, like a virtual machine during a snapshot. */
@@ -450,7 +460,7 @@ export class Box {
       },
       onUnexpectedEnd: (machine) => {
         say(
-          `node ${machine}: its supervisor ended by itself; see ${this.stateFolder}/${machine}/log/supervisor.log`,
+          `node ${machine}: its supervisor exited unexpectedly; see ${this.stateFolder}/${machine}/log/supervisor.log`,
         );
       },
     });
@@ -466,7 +476,7 @@ export function describeReport(machine: string, report: ServiceReport): string |
     case 'crashed':
       return `node ${machine}: ${service} ended and is being restarted: ${detail}`;
     case 'gaveUp':
-      return `node ${machine}: ${service} does not stay up and is given up: ${detail}`;
+      return `node ${machine}: ${service} keeps failing and will not be restarted: ${detail}`;
     case 'overdue':
       return `node ${machine}: ${service} has not become ready: ${detail}`;
     case 'cannotPrepare':

@@ -85,7 +85,7 @@ export class HostedAgents {
    * @throws Error if the command cannot be executed.
    */
   async execute(command: UaCommand): Promise<unknown> {
-    if (!Object.hasOwn(this.#handlers, command.do)) throw new Error(`there is no order "${command.do}"`);
+    if (!Object.hasOwn(this.#handlers, command.do)) throw new Error(`unknown command "${command.do}"`);
     const handle = this.#handlers[command.do] as (command: UaCommand) => unknown;
     return await handle(command);
   }
@@ -153,7 +153,7 @@ function agentOptions({ agent: name, user = name, password, ...command }: OpenUa
 }
 
 function inviteOf({ id, invite }: UaCall): object {
-  if (invite === undefined) throw new Error(`the call "${id}" has not come in`);
+  if (invite === undefined) throw new Error(`the call "${id}" is not an incoming call`);
   return { ...invite, headers: Object.fromEntries(invite.headers) };
 }
 

@@ -196,7 +196,7 @@ export class RtpStream {
    */
   press(key: string): void {
     const remote = this.#remote;
-    if (remote === undefined) throw new Error('there is no other side');
+    if (remote === undefined) throw new Error('the remote RTP address is not set');
     const { keyType: type } = remote;
     const [stamp, ssrc] = [this.#timestamp, this.#ssrc];
     this.#keyPackets.push(

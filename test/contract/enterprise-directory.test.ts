@@ -42,11 +42,14 @@ spec('enterprise directory', { deadlineMs: 60_000 }, (it) => {
     const { settings } = await startSlapd(t);
     const { caFile, ...withoutCa } = settings;
     assert.ok(caFile);
-    await assertRejects(open(withoutCa).authenticateUser('li.na', 'right of li.na'), /cannot be asked/);
+    await assertRejects(
+      open(withoutCa).authenticateUser('li.na', 'right of li.na'),
+      /provider is unavailable/,
+    );
     const elsewhere = settings.servers.map((server) => server.replace('127.0.0.1', 'localhost'));
     await assertRejects(
       open({ ...settings, servers: elsewhere }).authenticateUser('li.na', 'right of li.na'),
-      /cannot be asked/,
+      /provider is unavailable/,
     );
   });
 
@@ -63,6 +66,6 @@ spec('enterprise directory', { deadlineMs: 60_000 }, (it) => {
     const person = await directory.authenticateUser('li.na', 'right of li.na');
     assert.is(person?.name, 'li.na');
     await kill();
-    await assertRejects(directory.authenticateUser('li.na', 'right of li.na'), /cannot be asked/);
+    await assertRejects(directory.authenticateUser('li.na', 'right of li.na'), /provider is unavailable/);
   });
 });

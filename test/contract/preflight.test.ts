@@ -149,7 +149,7 @@ spec('preflight check on a real host', { deadlineMs: 30_000 }, (it, before) => {
     await inLan('ip', 'address', 'add', '10.77.0.12/32', 'dev', 'eth0');
     t.defer(() => inLan('ip', 'address', 'flush', 'dev', 'eth0').then(() => undefined));
     const [line = ''] = networkProblems(await check(t));
-    assert.match(line, /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is answered by another machine/);
+    assert.match(line, /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by another machine/);
     await inLan('ip', 'address', 'add', '10.77.0.2/24', 'dev', 'eth0');
     assert.equal(networkProblems(await check(t)), []);
   });

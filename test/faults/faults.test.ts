@@ -43,15 +43,15 @@ const EXPECTED: readonly RegExp[] = [
   /^rtpengine\.log: WARNING: .*(Failed to restore call ID .* could not retrieve|'DEL %b': READONLY)/,
   /^redis-(own|partner)\.log: .*(SYNC|MASTER|Connection with (master|replica)|overcommit)/,
   // The SIP engine logs when the partner stops and resumes acknowledging its records.
-  /^sip-engine\.log: .*"msg":"(the way to the partner has changed|the partner does not hold the records in time)/,
+  /^sip-engine\.log: .*"msg":"(dialog replication state changed|the partner did not acknowledge replicated records in time)/,
   // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_AWAY"/,
   // Call control loses and regains the link to its partner.
-  /^calls\.log: .*"msg":"(node link is down|its seats are dispatched by)"/,
+  /^calls\.log: .*"msg":"(node link is down|seat dispatch moved to the holder of the service address)"/,
   // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
   /"LIVE_STATE_AWAY".* within 500 ms/,
-  /"message":"Connection timeout".*"msg":"redis is away, not logged again"/,
-  /"msg":"redis answers nothing, connecting anew"/,
+  /"message":"Connection timeout".*"msg":"redis is unavailable; further failures are not logged"/,
+  /"msg":"redis is not responding; reconnecting"/,
 ];
 const ERROR_PATTERN = /\berror\b|\bERR\b|\bfail|panic|fatal|exception|"level":"(warn|error|fatal)"/i;
 
@@ -148,10 +148,13 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
     }
     const sentence = await waitFor(
       'the supervisor gives up on rtpengine',
-      () => said.find((text) => text.includes('given up')) ?? notYet(said),
+      () => said.find((text) => text.includes('will not be restarted')) ?? notYet(said),
       { deadlineMs: 30_000 },
     );
-    assert.match(sentence, /^node a: rtpengine does not stay up and is given up: .*the end of its log: .*\S/);
+    assert.match(
+      sentence,
+      /^node a: rtpengine keeps failing and will not be restarted: .*the end of its log: .*\S/,
+    );
     assert.match(sentence, /ort|bind|listen|ddress/);
     assert.not.match(sentence, /\n/);
     const { services } = await box.status('b');
@@ -174,7 +177,7 @@ spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
     });
     t.defer(() => broken.stop());
     await broken.start();
-    const givenUp = sentences.filter((sentence) => sentence.includes('given up'));
+    const givenUp = sentences.filter((sentence) => sentence.includes('will not be restarted'));
     assert.is(givenUp.length, 3);
     assert.match(givenUp[0] ?? '', /^node [abd]: rqlited .*\/nonexistent\/rqlited/);
     const { services } = await broken.status('a');

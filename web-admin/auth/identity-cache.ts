@@ -219,8 +219,7 @@ export class IdentityCache {
       this.#followedAtMs = clock.wallMs();
       this.#errorLog.end();
     } catch (error) {
-      if (this.#errorLog.isDue())
-        log.warn({ err: error }, 'accounts cannot be read, the last known ones count');
+      if (this.#errorLog.isDue()) log.warn({ err: error }, 'cannot read accounts; using the cached ones');
     }
   }
 
@@ -243,7 +242,7 @@ export class IdentityCache {
     this.#written = text;
     this.#options.file.write(copy).catch((error: unknown) => {
       this.#written = '';
-      this.#options.log.warn({ err: error }, 'the copy of the accounts cannot be written');
+      this.#options.log.warn({ err: error }, 'cannot write the account cache');
     });
   }
 }

@@ -16,7 +16,8 @@ import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
 import type { SettingsView } from '../features/settings/api.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
-import type { LiveMonitor, CommandsPort, PeersPort } from '../site-state/live-monitor.js';
+import type { CommandsPort } from '../site-state/commands-port.js';
+import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 
@@ -59,7 +60,9 @@ declare module 'fastify' {
 
 /** `guardRoutes` enforces this header first. The schema only documents it for API clients. */
 const changeHeaders = Type.Object({
-  'x-wardline': Type.Literal('1', { description: 'No other site can make a browser send it.' }),
+  'x-wardline': Type.Literal('1', {
+    description: 'CSRF protection: another site cannot make a browser send this header.',
+  }),
 });
 
 function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
@@ -122,7 +125,7 @@ export class RouteRegistry {
         readNumbers(request.query, endpoint.query);
         if (Buffer.isBuffer(request.body) && endpoint.consumes === undefined) {
           // Reject this early: the validator would report every byte as an unknown field.
-          done(panelErrors.PANEL_BAD_REQUEST({ problem: 'its body is no JSON' }));
+          done(panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not valid JSON' }));
           return;
         }
         done();
@@ -135,7 +138,8 @@ export class RouteRegistry {
           request,
           reply,
           get session(): Session {
-            if (request.session === undefined) throw new TypeError(`${key} asks who asks`);
+            if (request.session === undefined)
+              throw new TypeError(`${key} reads the session but does not require one`);
             return request.session;
           },
         }),

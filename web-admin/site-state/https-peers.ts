@@ -8,9 +8,12 @@ import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import { OperatingError } from '../../cluster/base/errors.js';
+import type { RpcParams } from '../../cluster/base/local-rpc.js';
+import { createClient } from '../../cluster/contracts/contract.js';
 import { panelErrors } from '../errors.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
+import type { Contracts, Service } from './commands-port.js';
 import type { PeersPort } from './live-monitor.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 
@@ -37,7 +40,7 @@ const UNAUTHORIZED = 401;
 
 function refusalOf(text: string, status: number): Error {
   // A 401 concerns this node, not the user: the peer has not read this node's key yet.
-  if (status === UNAUTHORIZED) return new Error('it does not know the panel of this node yet');
+  if (status === UNAUTHORIZED) return new Error("it does not recognise this node's panel yet");
   const { error } = JSON.parse(text) as { error?: ConstructorParameters<typeof OperatingError>[0] };
   return error === undefined ? new Error(`the panel answered ${String(status)}`) : new OperatingError(error);
 }
@@ -60,11 +63,11 @@ class PinnedAgent extends Agent {
     callback?: (error: Error | null, stream: Duplex) => void,
   ): Duplex | null | undefined {
     const socket = super.createConnection(options, callback);
-    if (!(socket instanceof TLSSocket)) throw new TypeError('the panels speak TLS');
+    if (!(socket instanceof TLSSocket)) throw new TypeError('connections between panels require TLS');
     // This runs before any request data is sent, like Node.js's own certificate checks.
     socket.once('secureConnect', () => {
       if (socket.getPeerX509Certificate()?.fingerprint256 !== this.#fingerprint)
-        socket.destroy(new Error('its certificate is not the one that it has made known'));
+        socket.destroy(new Error('its certificate does not match the one it published'));
     });
     return socket;
   }
@@ -88,12 +91,14 @@ export class HttpsPeers implements PeersPort {
     })) as NodeSnapshot;
   }
 
-  async command(
-    nodeId: string,
-    service: 'calls' | 'node',
-    method: string,
-    params: Readonly<Record<string, unknown>>,
-  ): Promise<unknown> {
+  readonly command: PeersPort['command'] = (nodeId, service, method, ...args) => {
+    const request = createClient<Contracts[typeof service]>((name, params) =>
+      this.#send(nodeId, service, name, params),
+    );
+    return request(method, ...args);
+  };
+
+  async #send(nodeId: string, service: Service, method: string, params: RpcParams): Promise<unknown> {
     const body = { service, method, params };
     const answer = await this.#request({
       nodeId,
@@ -122,7 +127,7 @@ export class HttpsPeers implements PeersPort {
     if (host === undefined || agent === undefined)
       throw panelErrors.PANEL_NODE_AWAY({
         node: peerRequest.nodeId,
-        problem: 'it has not made itself known yet',
+        problem: 'it has not published its identity yet',
       });
     const token = await tokens.issuePeer();
     const text = peerRequest.body === undefined ? undefined : JSON.stringify(peerRequest.body);
@@ -157,7 +162,8 @@ export class HttpsPeers implements PeersPort {
           response.on('error', fail);
           response.on('data', (chunk: string) => {
             answered += chunk;
-            if (answered.length > RESPONSE_BYTES_MAX) response.destroy(new Error('its answer is too long'));
+            if (answered.length > RESPONSE_BYTES_MAX)
+              response.destroy(new Error('its response is too large'));
           });
           response.on('end', () => {
             try {

@@ -36,7 +36,7 @@ export function LanguageProvider(props: {
 
 export function useI18n(): I18n {
   const i18n = useContext(Context);
-  if (i18n === undefined) throw new Error('texts are asked for outside of their provider');
+  if (i18n === undefined) throw new Error('the i18n context was used outside its provider');
   return i18n;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Connects callback requests (callback-service.ts) to the calls on this node: dials the callback, detects dropped calls,
- * and merges a callback with a new call from the same number.
+ * Connects callback requests (callback-service.ts) to the calls on this node: dials the callback, detects dropped
+ * calls, and merges a callback with a new call from the same number.
  */
 import type { Log } from '../../../cluster/base/log.js';
 import type { Acd } from '../acd/acd.js';

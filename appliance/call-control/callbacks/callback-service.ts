@@ -290,7 +290,7 @@ export class CallbackService implements LegOwner {
     else if (event.kind === 'failed' || event.kind === 'ended') {
       const { kept, seatId } = ring;
       const status = event.kind === 'failed' ? event.status : undefined;
-      this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'the seat did not take it');
+      this.#log.info({ entry: kept.entryId, seat: seatId, status }, 'seat did not answer the callback offer');
       this.#refused(ring, !ring.hasRung && isPhoneResponse(status) ? 'unrung' : undefined);
     }
     this.#options.onRingChanged();
@@ -396,7 +396,10 @@ export class CallbackService implements LegOwner {
     const place = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ place, callback: asked }) ?? 0);
     const callback = { ...asked, dueWallMs };
-    this.#log.info({ entry: entryId, call: callback.ofCallId, reason: callback.reason }, 'a place is kept');
+    this.#log.info(
+      { entry: entryId, call: callback.ofCallId, reason: callback.reason },
+      'callback request queued',
+    );
     const kept = { entryId, place, callback };
     this.#pending.set(entryId, kept);
     this.#record(kept, 'waiting');
@@ -487,7 +490,7 @@ export class CallbackService implements LegOwner {
       // The offer may have been withdrawn in the meantime.
       if (this.#rings.has(legId)) signalling.call({ ...route, legId, sdp });
     } catch (error) {
-      this.#log.error({ err: error, leg: legId }, 'nothing can be offered to the seat');
+      this.#log.error({ err: error, leg: legId }, 'failed to create an SDP offer for the seat');
       if (this.#rings.has(legId)) this.#refused(ring);
     }
   }
@@ -499,8 +502,8 @@ export class CallbackService implements LegOwner {
     try {
       await media.answerAlone({ mediaCallId, legTag: caller.legId }, sdp);
     } catch (error) {
-      this.#log.error({ err: error, leg: caller.legId }, 'the seat has no media');
-      if (this.#rings.has(caller.legId)) this.#drop(ring);
+      this.#log.error({ err: error, leg: caller.legId }, 'failed to set up media for the seat that answered');
+      if (this.#rings.has(caller.legId)) this.#refused(ring);
       return;
     }
     if (!this.#rings.has(caller.legId)) return;
@@ -536,7 +539,7 @@ export class CallbackService implements LegOwner {
     this.#removeRing(state.caller.legId);
     signalling.end(state.caller.legId, isTaken);
     media.close(state.mediaCallId).catch((error: unknown) => {
-      this.#log.debug({ err: error }, 'the relay has nothing of the ring');
+      this.#log.debug({ err: error }, 'failed to close the rtpengine session of the callback offer');
     });
   }
 }

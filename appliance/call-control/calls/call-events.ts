@@ -1,6 +1,6 @@
 /**
- * The extension point for features that observe calls (docs/developer/call-flow.md). Listeners run synchronously, in the
- * order in which they were added, and are never awaited. A listener that throws is logged; the call and the other
+ * The extension point for features that observe calls (docs/developer/call-flow.md). Listeners run synchronously, in
+ * the order in which they were added, and are never awaited. A listener that throws is logged; the call and the other
  * listeners are not affected.
  */
 import type { Log } from '../../../cluster/base/log.js';

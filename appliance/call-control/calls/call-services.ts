@@ -1,4 +1,4 @@
-/** The services that a call session needs from the rest of call control. All are synchronous; compose.ts assembles them. */
+/** The services that a call session needs from call control. All are synchronous; compose.ts assembles them. */
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { CallSession, Route } from './call-session.js';
 import type { CallbackRequest, CallState, CallStep, EndReason, Place, Target } from './model/call-types.js';

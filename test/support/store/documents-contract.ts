@@ -8,7 +8,7 @@ import { assert, assertRejects } from '../spec.js';
  */
 export async function keepsVersions(documents: ConfigVersionsPort): Promise<void> {
   assert.is(await documents.findActive('routing'), undefined);
-  await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
+  await assertRejects(documents.rollBack('routing', 'li'), /no routing config/);
   const first = await documents.add('routing', '{"a":1}', 'li');
   const second = await documents.add('routing', '{"a":2}', 'wang');
   assert.equal([first.version, second.version, first.isActive], [1, 2, false]);
@@ -33,7 +33,7 @@ export async function keepsVersions(documents: ConfigVersionsPort): Promise<void
   assert.is((await documents.getVersion('routing', 2)).json, '{"a":2}');
 
   // A second rollback does not return to the version that was just rolled back.
-  await assertRejects(documents.rollBack('routing', 'li'), /no routing document/);
+  await assertRejects(documents.rollBack('routing', 'li'), /no routing config/);
   await documents.activate('routing', 2, 'li');
   assert.is((await documents.rollBack('routing', 'li')).version, 1);
 }

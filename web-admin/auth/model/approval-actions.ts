@@ -9,7 +9,7 @@ import { OPERATOR_ROLES } from './roles.js';
 export interface ApprovalContext {
   readonly isNode: (nodeId: string) => boolean;
   /** Sends a command to a node's node service. Rejects if the command fails. */
-  readonly commandNode: (nodeId: string, method: string) => Promise<unknown>;
+  readonly commandNode: (nodeId: string, method: 'confirm') => Promise<unknown>;
 }
 
 export interface ApprovalAction {
@@ -46,7 +46,7 @@ export const APPROVAL_ACTIONS = {
     asks: OPERATOR_ROLES,
     approves: OPERATOR_ROLES,
     about: 'node',
-    sentence: (node) => `node ${node} may do everything: the DR site does not serve the hospital`,
+    sentence: (node) => `end the isolation of node ${node}: the DR site is not active`,
     isKnown: (node, { isNode }) => isNode(node),
     carryOut: (node, { commandNode }) => commandNode(node, 'confirm'),
   },

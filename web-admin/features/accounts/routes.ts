@@ -107,7 +107,7 @@ export function addAccountRoutes(book: RouteRegistry, { identity }: RouteParts):
     refuseCombination(fields.roles);
     const by = session.account.accountId;
     if (password === undefined && !isApiClient(fields.roles))
-      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'none was given' });
+      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'no password was provided' });
     const secret =
       password === undefined
         ? {}

@@ -52,7 +52,7 @@ spec('operational errors', (it) => {
 
   it('do not treat inherited properties as details', () => {
     const errors = defineErrors({ ODD: { message: '{toString}', action: '', retryable: false } });
-    assert.throws(() => errors.ODD({}), /needs the detail "toString"/);
+    assert.throws(() => errors.ODD({}), /requires the detail "toString"/);
   });
 
   it('can be distinguished from other errors, and by code', () => {

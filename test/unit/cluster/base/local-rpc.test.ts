@@ -82,7 +82,7 @@ spec('local RPC', (it) => {
   it('rejects an unknown or inherited method and lists the known ones', async (t) => {
     const path = await serve(t, { status: () => 1 });
     for (const method of ['statsu', 'constructor']) {
-      await assertRejects(callRpc({ path, method, deadlineMs: 2000, clock }), /known are: status/);
+      await assertRejects(callRpc({ path, method, deadlineMs: 2000, clock }), /available methods: status/);
     }
   });
 
@@ -114,7 +114,7 @@ spec('local RPC', (it) => {
   it('reports an unreachable socket with its path', async () => {
     await assertRejects(
       callRpc({ path: '/nonexistent/x.sock', method: 'x', deadlineMs: 500, clock }),
-      /nobody answers at/,
+      /cannot connect to/,
     );
   });
 

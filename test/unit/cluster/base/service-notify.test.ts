@@ -289,18 +289,18 @@ spec('service notification failures', (it) => {
       await heard.until(new RegExp(sentence));
     };
     await say('one');
-    await log.until(/was not notified/);
+    await log.until(/could not notify/);
     await say('two');
     writeFileSync(`${program}.works`, '');
     await say('three');
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
     // This is sent only after "three" has been delivered.
     await say('four');
     rmSync(`${program}.works`);
     await say('five');
-    await log.until(/was not notified[^]*was not notified/);
+    await log.until(/could not notify[^]*could not notify/);
     await say('six');
-    assert.is(log.count(/was not notified/), 2);
+    assert.is(log.count(/could not notify/), 2);
   });
 
   it('keeps running when the program is missing', async (t) => {
@@ -311,7 +311,7 @@ spec('service notification failures', (it) => {
     await log.until(/ENOENT/);
     notify.startWatchdog(() => Promise.resolve(true));
     await clock.advance(3 * INTERVAL_MS);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 
   it('keeps running without file descriptors, and notifies again once there are some', async (t) => {
@@ -329,7 +329,7 @@ spec('service notification failures', (it) => {
     restore();
     notify.status('two');
     await heard.until(/two/);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 });
 
@@ -388,7 +388,7 @@ spec('the watchdog', (it) => {
     await clock.advance(10 * INTERVAL_MS);
     assert.is(asked, 1);
     await assertNeverFed(notify, program);
-    assert.is(log.count(/does not answer/), 1);
+    assert.is(log.count(/liveness check timed out/), 1);
   });
 
   it('is not fed after stop, even by a check in flight', async (t) => {
@@ -418,7 +418,7 @@ spec('the watchdog', (it) => {
     await log.until(/socat to the service manager ended/);
     await clock.advance(INTERVAL_MS);
     await heard.until(/(\[WATCHDOG=1\]\n){2}/);
-    assert.is(log.count(/was not notified/), 1);
+    assert.is(log.count(/could not notify/), 1);
   });
 
   it('is disabled if the manager sets no valid timeout', (t) => {
@@ -426,7 +426,7 @@ spec('the watchdog', (it) => {
       const { notify, clock, log } = open('/nowhere', watchdogUsec, t);
       notify.startWatchdog(() => Promise.reject(new Error('asked')));
       assert.is(clock.pendingTimers, 0);
-      assert.is(log.count(/no watchdog/), watchdogUsec === undefined ? 0 : 1);
+      assert.is(log.count(/watchdog disabled/), watchdogUsec === undefined ? 0 : 1);
     }
   });
 });

@@ -4,15 +4,15 @@ import { assert, spec } from '../../../support/spec.js';
 
 /** The SIP engine's health, with one letter per check: up, gone or silent. */
 const HEALTH: Readonly<Record<string, Omit<DaemonHealth, 'name'>>> = {
-  u: { state: 'up', detail: 'runs' },
-  g: { state: 'down', detail: 'its process is gone' },
-  s: { state: 'down', detail: 'gives no answer', isSilent: true },
+  u: { state: 'up', detail: 'running' },
+  g: { state: 'down', detail: 'process not running' },
+  s: { state: 'down', detail: 'not responding', isSilent: true },
 };
 
 /** @returns One letter per check: A for failing and down, f for failing but currently up, - for neither. */
 function watch(seen: string): string {
   const failure = new PersistentFailureDetector();
-  const well = ['rtpengine', 'calls'].map((name) => ({ name, state: 'up', detail: 'runs' }) as const);
+  const well = ['rtpengine', 'calls'].map((name) => ({ name, state: 'up', detail: 'running' }) as const);
   return seen
     .split('')
     .map((letter) => {

@@ -25,14 +25,14 @@ spec('node readiness', (it) => {
   });
 
   it('is not ready while there is a fault, and gives the reason', async () => {
-    assert.match(await check(undefined), /no call to itself yet/);
+    assert.match(await check(undefined), /not completed a self-test yet/);
     assert.is(
       await check('{"why":"a call through its media relay is silent"}'),
       'a call through its media relay is silent',
     );
-    assert.match(await check(new Error('away')), /live state does not answer/);
-    assert.match(await check('{"why":null}', true), /another machine answers/);
-    const fault = 'its rtpengine does not work';
+    assert.match(await check(new Error('away')), /live state is not responding/);
+    assert.match(await check('{"why":null}', true), /another machine is using its IP address/);
+    const fault = 'its rtpengine service is down';
     assert.is(await check('{"why":null}', false, fault), fault);
   });
 

@@ -36,6 +36,6 @@ spec('service restart request', (it) => {
   it('is rejected for an unknown service, with the list of valid ones', async (t) => {
     const parts = { folder: makeFolder(t), services, clock: new FakeClock() };
     for (const service of ['keepalived', '../calls', '', undefined, 5])
-      await assertRejects(requestRestart(service, parts), /service: give a service .*: rtpengine, calls/);
+      await assertRejects(requestRestart(service, parts), /service: specify a service .*: rtpengine, calls/);
   });
 });

@@ -17,7 +17,7 @@ spec('Redis health probes', (it) => {
   it('report whether the partner replicates the primary', async () => {
     const detail = async (followers: number): Promise<string> =>
       (await redisOwnProbe(saying(`connected_slaves:${String(followers)}`)).ask()).detail;
-    assert.equal([await detail(1), await detail(0)], ['partner follows', 'nobody follows']);
+    assert.equal([await detail(1), await detail(0)], ['replica connected', 'no replica connected']);
   });
 
   it("report since when the partner's Redis has not been replicated", async () => {
@@ -32,7 +32,7 @@ spec('Redis health probes', (it) => {
         new FakeClock({ wallMs: 60_000 }),
       ).ask();
     assert.equal(await ask('up', '-1'), { state: 'up', detail: 'in sync with 10.77.0.2' });
-    const detail = 'cannot reach 10.77.0.2, keeps what it had';
+    const detail = 'cannot reach 10.77.0.2, serving the last replicated data';
     assert.equal(await ask('down', '12'), { state: 'starting', detail, sinceWallMs: 48_000 });
     assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'the link has never been up');
     // The panel recognises the node service's messages by their prefixes.

@@ -7,7 +7,7 @@ import { assert, spec } from '../../../support/spec.js';
 const READY = { partnerSilentMs: 20 };
 const PARTNERS: Readonly<Record<string, Omit<HandOverView, 'state'>>> = {
   fit: READY,
-  unfit: { ...READY, partnerUnreadyReason: 'its sip-engine does not work' },
+  unfit: { ...READY, partnerUnreadyReason: 'its sip-engine service is down' },
   silent: { partnerSilentMs: 500 },
   unknown: {},
 };
@@ -79,10 +79,10 @@ spec('a node that cannot serve calls', (it) => {
 
   it('keeps its addresses if the partner is unhealthy too, and logs that once', async () => {
     const bench = new Bench();
-    bench.statuses = [statusOf('a', { partnerUnreadyReason: 'its calls does not work' })];
+    bench.statuses = [statusOf('a', { partnerUnreadyReason: 'its calls service is down' })];
     await bench.check('sip-engine');
     assert.equal(bench.handOver.alarms, [
-      'sip-engine stays away, and the partner cannot take 10.77.0.11: its calls does not work',
+      'sip-engine is still down, and the partner cannot take 10.77.0.11: its calls service is down',
     ]);
     await bench.check(undefined, 'sip-engine');
     await bench.check('sip-engine');

@@ -152,7 +152,7 @@ spec('ownership', (it) => {
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
     await clock.advance(1000);
-    assert.is(b.lines.filter((line) => line.includes('cannot be read')).length, 1, 'told once');
+    assert.is(b.lines.filter((line) => line.includes('cannot read')).length, 1, 'told once');
   });
 
   it('delays neither decisions nor interface changes when Redis hangs', async (t) => {
@@ -225,9 +225,9 @@ spec('ownership', (it) => {
   it('rejects a move with a reason when there is nothing to move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     await assertRejects(b.ownership.move('a', 'm1'), /does not own it/);
-    await assertRejects(a.ownership.move('z', 'm1'), /there are a/);
+    await assertRejects(a.ownership.move('z', 'm1'), /home nodes: a/);
     const first = a.ownership.move('a', 'm1');
-    await assertRejects(a.ownership.move('a', 'm2'), /being moved already/);
+    await assertRejects(a.ownership.move('a', 'm2'), /move is already in progress/);
     a.setMaster(false);
     assert.is(await first, 'lost');
     await clock.advance(100);
@@ -237,9 +237,9 @@ spec('ownership', (it) => {
 
   it('rejects a move with a reason if the partner is not ready or its clock is wrong', async (t) => {
     const { a, b, clock } = await settledPair(t);
-    b.unfit = 'another machine answers for its address';
+    b.unfit = 'another machine is using its IP address';
     await clock.advance(100);
-    await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine answers/);
+    await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine is using/);
     b.ownership.stop();
     const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
     assert.ok(published);
@@ -265,7 +265,7 @@ spec('ownership', (it) => {
     const { a, b, clock } = await settledPair(t);
     b.facts.setAway(true);
     await clock.advance(600);
-    await assertRejects(a.ownership.move('a', 'm1'), /nothing has been heard of the partner/);
+    await assertRejects(a.ownership.move('a', 'm1'), /no status has been received from the partner/);
     assert.is(a.state(), 'Settled');
   });
 
@@ -432,6 +432,6 @@ spec('ownership', (it) => {
       side.ownership.stop();
     });
     await clock.advance(1000);
-    assert.is(side.lines.filter((line) => line.includes('cannot be told who owns')).length, 1);
+    assert.is(side.lines.filter((line) => line.includes('cannot publish ownership to keepalived')).length, 1);
   });
 });

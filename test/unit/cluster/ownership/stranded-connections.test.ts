@@ -74,12 +74,12 @@ spec('stranded TCP connections', (it) => {
     here.add(OF_B);
     await stranded.poll();
     await clock.advance(0);
-    assert.match(lines.pop() ?? '', /notice only when they speak/);
+    assert.match(lines.pop() ?? '', /detect the failover only when they next send/);
     for (let second = 0; second < 30; second += 1) {
       await clock.advance(1000);
       await stranded.poll();
     }
     assert.is(lines.length, 1);
-    assert.match(lines[0] ?? '', /the partner does not hear/);
+    assert.match(lines[0] ?? '', /cannot publish the list of phone connections/);
   });
 });

@@ -86,7 +86,7 @@ spec('site role monitor', (it) => {
     assert.equal(node.logged, []);
     await time.advance(9000);
     assert.is(node.logged.length, 1);
-    assert.match(node.logged.join(), /"level":"error".*is an island/);
+    assert.match(node.logged.join(), /"level":"error".*is isolated/);
   });
 
   it('keeps the full role across a process restart', async (t) => {

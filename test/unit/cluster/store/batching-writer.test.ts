@@ -172,7 +172,7 @@ spec('BatchingWriter', (it) => {
     await isAwayFor(60_000);
     assert.match(
       lines.join(''),
-      /"level":"warn".*entries wait for the store"}\n.*the store takes entries again"}\n$/,
+      /"level":"warn".*entries remain queued"}\n.*the store is accepting entries again"}\n$/,
     );
     assert.is(lines.length, 2);
   });

@@ -31,7 +31,7 @@ spec('a write during a leader election', (it) => {
     store.refusal = () => 'syntax error';
     await assertRejects(
       retryDuringElection(new FakeClock(), () => store.execute([['A']])),
-      /refused/,
+      /rejected/,
     );
     assert.is(store.attempts, 1);
   });

@@ -19,7 +19,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = 'ea5f0d9c31f7e201';
+const SCHEMAS_OF_RELEASE = '8f098a2b82f2f2da';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
@@ -89,19 +89,19 @@ spec('sealed configs', (it) => {
     const other = { ...routing, departments: routing.departments.filter(({ id }) => id !== 'complaints') };
     const unfit = await write(sealed[0], sealConfig('routing', other));
     await assertRejects(readApplianceConfigs(unfit), /seats\[10\]\.departments\[0\]: .*"complaints"/);
-    await assertRejects(readApplianceConfigs(args), /no --telephony/);
+    await assertRejects(readApplianceConfigs(args), /--telephony is missing/);
   });
 
   it('reports missing arguments, files and nodes', async (t) => {
-    await assertRejects(readConfigs([]), /no --site/);
-    await assertRejects(readConfigs(['--site', 'x']), /no --node/);
+    await assertRejects(readConfigs([]), /--site is missing/);
+    await assertRejects(readConfigs(['--site', 'x']), /--node is missing/);
     await assertRejects(readConfigs(['--sight', 'x']), /--sight/);
     await assertRejects(
       readConfigs(['--site', '/nonexistent', '--node', 'x']),
-      /site document at \/nonexistent/,
+      /site config at \/nonexistent/,
     );
     const notJson = await writeConfigs(t, sealConfig('site', site), 'nonsense');
-    await assertRejects(readConfigs(notJson), /node document at/);
+    await assertRejects(readConfigs(notJson), /node config at/);
     const stranger = sealConfig('node', { ...node, nodeId: 'z' });
     const args = await writeConfigs(t, sealConfig('site', site), stranger);
     await assertRejects(readConfigs(args), /no node "z"/);

@@ -48,7 +48,7 @@ spec('SIP engine config', (it) => {
     assert.is(read('a').tls?.certFile, sipEngineFiles(node('a')).tlsCertificate);
     const { certFile, ticketKeysFile } = read('a', { sipTls }).tls ?? {};
     assert.equal([certFile, ticketKeysFile], [sipTls.certFile, sipEngineFiles(node('a')).ticketKeys]);
-    assert.throws(() => read('a', { sipTls: { keyFile: sipTls.keyFile } }), /sipTls\.certFile: is missing/);
+    assert.throws(() => read('a', { sipTls: { keyFile: sipTls.keyFile } }), /sipTls\.certFile: is required/);
   });
 
   it("verifies carriers' certificates with the configured CA or the public CAs", () => {
@@ -168,7 +168,7 @@ spec('files of a full node', (it) => {
   });
 
   it('cannot be rendered without telephony and routing configs, which a witness does not need', () => {
-    assert.throws(() => renderNode(site, node('a'), undefined), /node a takes calls/);
+    assert.throws(() => renderNode(site, node('a'), undefined), /node a handles calls/);
     const wide = parseSite(exampleSite('two-two-one'));
     assert.is(renderNode(wide, node('w'), undefined).length, 2);
   });

@@ -93,7 +93,11 @@ spec('apt failure', (it) => {
       /dpkg --configure -a/,
     ],
     ['a conflict', 'E: Packages need to be removed but remove is disabled.', /would remove other packages/],
-    ['anything else', 'E: Sub-process returned an error code', /could not install sox and socat: put right/],
+    [
+      'anything else',
+      'E: Sub-process returned an error code',
+      /could not install sox and socat: fix the error/,
+    ],
   ];
   for (const [name, output, sentence] of cases) {
     it(`explains ${name} in one sentence with the fix and the log path`, () => {

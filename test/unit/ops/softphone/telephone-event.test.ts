@@ -42,8 +42,8 @@ spec('DTMF in RTP', (it) => {
   });
 
   it('rejects an invalid digit and ignores packets that are not DTMF events', () => {
-    assert.throws(() => dtmfEventPackets('x', 101, 0, 1), /no key "x"/);
-    assert.throws(() => dtmfEventPackets('12', 101, 0, 1), /no key/);
+    assert.throws(() => dtmfEventPackets('x', 101, 0, 1), /invalid DTMF digit "x"/);
+    assert.throws(() => dtmfEventPackets('12', 101, 0, 1), /invalid DTMF digit/);
     assert.is(new DtmfDetector().detect(Buffer.alloc(12)), undefined);
     const [packet = Buffer.alloc(0)] = dtmfEventPackets('1', 101, 0, 1).slice(-1);
     packet[12] = 200;

@@ -110,7 +110,7 @@ spec('routing configuration', (it) => {
     await b.book.rollBack('li');
     await a.book.poll();
     assert.equal([a.seen.at(-1), b.seen.at(-1)], ['reception', 'reception']);
-    await assertRejects(one.book.rollBack('li'), /no routing document/);
+    await assertRejects(one.book.rollBack('li'), /no routing config/);
   });
 
   it('rejects an activation when the other node has just activated a different version', async () => {
@@ -122,7 +122,10 @@ spec('routing configuration', (it) => {
     const second = await b.book.propose(changed('appointments'), 'li');
     await a.book.activate(first.version, 'wang', 1);
     assert.is(b.book.status().version, 1, 'b has not polled since');
-    await assertRejects(b.book.activate(second.version, 'li', 1), /somebody else has changed "routing"/);
+    await assertRejects(
+      b.book.activate(second.version, 'li', 1),
+      /"routing" was changed or removed by another user/,
+    );
     assert.is((await documents.findActive('routing'))?.version, first.version);
     assert.ok((await b.book.activate(second.version, 'li', first.version)).isActive);
   });

@@ -5,7 +5,8 @@ import { checkStaffChange } from '../../../../../firmware-config/validate/check-
 import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { peopleOf, revisionOf, type StaffChange } from '../../../../../firmware-config/derive/staff.js';
+import { peopleOf, revisionOf } from '../../../../../firmware-config/derive/staff.js';
+import type { StaffChange } from '../../../../../firmware-config/schema/telephony.js';
 import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
 import { sealConfig } from '../../../../../firmware-config/load/sealed-config.js';
 import type { Telephony } from '../../../../../firmware-config/schema/telephony.js';
@@ -82,7 +83,10 @@ spec('staff configuration', (it) => {
         'li.na',
       );
     const last = { id: given.seats[3]?.id ?? '', departments: [], skills: [], takesEmergencies: false };
-    await assertRejects(book.change({ kind: 'putSeat', seat: last }, 'li.na'), /no seat takes emergencies/);
+    await assertRejects(
+      book.change({ kind: 'putSeat', seat: last }, 'li.na'),
+      /no seat takes emergency calls/,
+    );
     assert.is(told.at(-1)?.seats.filter(({ takesEmergencies }) => takesEmergencies).length, 1);
   });
 
@@ -92,7 +96,10 @@ spec('staff configuration', (it) => {
     await book.change(putWang({ account: 'Li.Na' }), 'li.na');
     assert.is(book.telephony.agents[0]?.account, 'li.na');
     const second = { id: given.agents[1]?.id ?? '', account: 'LI.NA' };
-    await assertRejects(book.change(putWang(second), 'li.na'), /agents\[1\]\.account: "li\.na" is that of/);
+    await assertRejects(
+      book.change(putWang(second), 'li.na'),
+      /agents\[1\]\.account: "li\.na" is already used by/,
+    );
   });
 
   it('rejects a change while an entry that an older release allowed is invalid', async () => {
@@ -113,7 +120,7 @@ spec('staff configuration', (it) => {
     const seen = before === undefined ? '' : revisionOf(before);
     await book.change({ ...putWang({ name: '王芳芳' }), seen }, 'li.na');
     const late = { ...putWang({ skills: ['english'] }), seen };
-    await assertRejects(book.change(late, 'zhang'), /somebody else has changed "1001"/);
+    await assertRejects(book.change(late, 'zhang'), /"1001" was changed or removed by another user/);
     assert.is(book.telephony.agents[0]?.name, '王芳芳');
     const [seat] = peopleOf(book.telephony).seats;
     if (seat === undefined) throw new TypeError('no seat');
@@ -121,9 +128,9 @@ spec('staff configuration', (it) => {
     await book.change({ kind: 'putSeat', seat: wider, seen: revisionOf(seat) }, 'li.na');
     await assertRejects(
       book.change({ kind: 'putSeat', seat, seen: revisionOf(seat) }, 'li'),
-      /somebody else/,
+      /by another user/,
     );
-    await assertRejects(book.change({ kind: 'removeAgent', id: '1001', seen }, 'li'), /somebody else/);
+    await assertRejects(book.change({ kind: 'removeAgent', id: '1001', seen }, 'li'), /by another user/);
   });
 
   it('accepts a change to a seat that was added to the setup later', async () => {

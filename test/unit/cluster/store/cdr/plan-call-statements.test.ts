@@ -138,7 +138,7 @@ spec('SQL statements for calls', (it) => {
 
   it('reject unknown entry kinds', () => {
     for (const kind of ['note', 'toString', '']) {
-      assert.throws(() => planCallStatements({ kind, data: {} }), /nothing about a call/, kind);
+      assert.throws(() => planCallStatements({ kind, data: {} }), /not a call entry kind/, kind);
     }
   });
 });

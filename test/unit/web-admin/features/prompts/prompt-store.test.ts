@@ -95,8 +95,11 @@ spec('custom prompt recordings', (it) => {
   it('are rejected without any change if rtpengine cannot play them or the store write fails', async () => {
     const documents = new FakeConfigVersions();
     const { book, heard } = new Node(documents, async () => undefined);
-    await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /no WAV file/);
-    await assertRejects(book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'), /no prompt/);
+    await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /not a WAV file/);
+    await assertRejects(
+      book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'),
+      /prompt .* does not exist/,
+    );
     documents.isAway = true;
     await assertRejects(book.replace(GREETING, wavOf(5000), 'li.na'), /did not answer/);
     await book.sync();

@@ -546,7 +546,7 @@ spec('moving a dialog to the other service address', (it) => {
     const record = read(all);
     for (const [fields, text, problem] of [
       ['take|c', record, /no service address c/],
-      ['take|b', '{"v":1}', /not a snapshot of a dialog/],
+      ['take|b', '{"v":1}', /invalid dialog snapshot/],
       ['take|b', 'rubbish', /JSON/],
       ['read|nothing', '', /unable to find dialog/],
     ] as const) {
@@ -1027,7 +1027,7 @@ spec('takeover: session timers, registrations and errors', (it) => {
     const { a, b } = all;
     await takeOver({ ...all, phone: a.phone('other', 70) }, 5);
     await assertRejects(b.engine.takeOver('a', 4), /generation/);
-    await assertRejects(stage().bench.engine.takeOver('a', 1), /store of its partner/);
+    await assertRejects(stage().bench.engine.takeOver('a', 1), /replica of the partner's live state/);
   });
 
   it('fails if the store is unreadable, and answers held requests if there is no retry', async () => {

@@ -139,7 +139,7 @@ spec('digest gate', (it) => {
       );
     }
     assert.ok(isLetIn(gate, '103', 'right'));
-    assert.throws(open, /users for digest/);
+    assert.throws(open, /credentials file for digest/);
   });
 
   it('fails to open if the key is too short or missing', (t) => {
