@@ -253,7 +253,7 @@ function createParts(options: CallControlOptions) {
       new CallSession(state, {
         media,
         signalling,
-        house: services,
+        services,
         prompts,
         ringFirstMs: telephony.ringFirstMs,
         clock,

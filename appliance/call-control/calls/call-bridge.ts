@@ -75,11 +75,11 @@ export class CallBridge {
 
   /** Sends ringback to the caller and limits how long a queued caller stays unanswered. */
   ringBack(): void {
-    const { signalling, house } = this.#options;
+    const { signalling, services } = this.#options;
     const { legId } = this.#call.state().caller;
     signalling.ringBack(legId);
     // Without a partner, a seat ringing here is more reliable than an external line that may be down.
-    if (isUrgent(this.#call.state()) && house.hasPartnerForCalls()) signalling.keepServing(legId);
+    if (isUrgent(this.#call.state()) && services.hasPartnerForCalls()) signalling.keepServing(legId);
     if (this.#call.state().place !== undefined) this.#answerInTime();
   }
 
@@ -168,8 +168,8 @@ export class CallBridge {
   }
 
   async ring(legId: string, target: Target): Promise<void> {
-    const { signalling, house } = this.#options;
-    const route = house.findRoute(target, this.#call.state());
+    const { signalling, services } = this.#options;
+    const route = services.findRoute(target, this.#call.state());
     if (route === undefined) {
       this.#call.apply({ kind: 'legFailed', legId, status: 480 });
       return;
@@ -273,10 +273,10 @@ export class CallBridge {
    * here.
    */
   #sendElsewhere(error: unknown): void {
-    const { signalling, house } = this.#options;
+    const { signalling, services } = this.#options;
     const { name, caller, ringing } = this.#call.state();
     const isLast = name === 'seeking' && Object.keys(ringing).length <= 1;
-    if (isRelayUnavailable(error) && isUrgent(this.#call.state()) && isLast && house.hasPartnerForCalls())
+    if (isRelayUnavailable(error) && isUrgent(this.#call.state()) && isLast && services.hasPartnerForCalls())
       signalling.sendElsewhere(caller.legId);
   }
 

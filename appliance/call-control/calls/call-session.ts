@@ -8,15 +8,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type {
-  CallEffect,
-  CallEvent,
-  CallState,
-  CallTransition,
-  EndReason,
-  Leg,
-  Target,
-} from './model/call-types.js';
+import type { CallEffect, CallEvent, CallState, CallTransition, EndReason, Leg } from './model/call-types.js';
 import type { MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
 import { isUrgent } from './model/shown-number.js';
 import { nextCallState } from './model/next-call-state.js';
@@ -36,7 +28,7 @@ export type Route = Omit<OutgoingCall, 'legId' | 'sdp'> & { readonly media: Medi
 export interface CallSessionOptions {
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
-  readonly house: CallServices;
+  readonly services: CallServices;
   readonly prompts: PromptResolver;
   /** How long a free seat rings before the caller is answered and greeted; 0 answers immediately. */
   readonly ringFirstMs: number;
@@ -92,16 +84,16 @@ export class CallSession {
     startMusic: ({ legId }) => void this.#logOnError(() => this.#player.startMusic(legId)),
     stopMusic: ({ legId }) => void this.#logOnError(() => this.#player.stopMusic(legId)),
     enqueue: ({ place }) => {
-      this.#options.house.enqueue(this.#state.callId, place);
+      this.#options.services.enqueue(this.#state.callId, place);
     },
     leaveQueue: ({ why }) => {
-      this.#options.house.leaveQueue(this.#state.callId, why);
+      this.#options.services.leaveQueue(this.#state.callId, why);
     },
     requestCallback: ({ place }) => {
-      this.#options.house.requestCallback(this.#state, place, 'asked');
+      this.#options.services.requestCallback(this.#state, place, 'asked');
     },
     claimOffer: ({ offerId, seatId }) => {
-      this.#options.house.claimOffer(offerId, seatId);
+      this.#options.services.claimOffer(offerId, seatId);
     },
     refuseOffer: ({ offerId, seatId, status, isUnrung }) => {
       const why = this.#bridge.isTransientStatus(status)
@@ -109,25 +101,25 @@ export class CallSession {
         : isUnrung === true
           ? 'unrung'
           : undefined;
-      this.#options.house.refuseOffer(offerId, seatId, why);
+      this.#options.services.refuseOffer(offerId, seatId, why);
     },
     outsideFailed: () => {
-      this.#options.house.outsideFailed(this.#state.callId);
+      this.#options.services.outsideFailed(this.#state.callId);
     },
     moveInQueue: ({ place }) => {
-      this.#options.house.moveInQueue(this.#state.callId, place);
+      this.#options.services.moveInQueue(this.#state.callId, place);
     },
     raiseEmergency: ({ trigger }) => {
-      this.#options.house.raiseEmergency(this.#state.callId, trigger);
+      this.#options.services.raiseEmergency(this.#state.callId, trigger);
     },
     undoEmergency: () => {
-      this.#options.house.undoEmergency(this.#state.callId);
+      this.#options.services.undoEmergency(this.#state.callId);
     },
     seatBusy: ({ seatId }) => {
-      this.#options.house.seatBusy(seatId, this.#state.callId);
+      this.#options.services.seatBusy(seatId, this.#state.callId);
     },
     seatFree: ({ seatId, needsWrapUp }) => {
-      this.#options.house.seatFree(seatId, this.#state.callId, needsWrapUp);
+      this.#options.services.seatFree(seatId, this.#state.callId, needsWrapUp);
     },
     notifyTransfer: ({ legId, status }) => {
       this.#options.signalling.notifyReferral(legId, status);
@@ -140,7 +132,7 @@ export class CallSession {
       this.#recovery.rebuild();
     },
     note: ({ step }) => {
-      this.#options.house.onStep(this.#state, step);
+      this.#options.services.onStep(this.#state, step);
     },
     close: ({ reason }) => void this.#close(reason),
     ignored: ({ event, why }) => {
@@ -170,7 +162,7 @@ export class CallSession {
       player: this.#player,
       recovery: this.#recovery,
       ownLeg: (legId) => {
-        options.house.ownLeg(legId, this);
+        options.services.ownLeg(legId, this);
       },
     });
   }
@@ -202,7 +194,7 @@ export class CallSession {
    * handles every call.
    */
   #abort(error: unknown): void {
-    const { media, signalling, house } = this.#options;
+    const { media, signalling, services } = this.#options;
     const { caller, other, joining, ringing, callId, mediaCallId } = this.#state;
     this.#log.error({ err: error }, 'call aborted after an internal error');
     this.#events.length = 0;
@@ -212,10 +204,10 @@ export class CallSession {
     for (const leg of legs) if (leg !== undefined) signalling.end(leg.legId);
     // The ACD itself may be at fault, so the other components must release the call regardless.
     this.#safely(() => {
-      house.leaveQueue(callId, 'elsewhere');
+      services.leaveQueue(callId, 'elsewhere');
     });
     this.#safely(() => {
-      house.onClosed(this.#state, 'internalError', undefined);
+      services.onClosed(this.#state, 'internalError', undefined);
     });
     void this.#logOnError(async () => {
       await media.close(mediaCallId);
@@ -228,7 +220,7 @@ export class CallSession {
     this.#bridge.markAdopted();
     this.#options.media.adopt(state.mediaCallId);
     this.#state = state;
-    this.#options.house.onState(state);
+    this.#options.services.onState(state);
     try {
       for (const effect of effects) this.#run(effect);
     } catch (error) {
@@ -246,7 +238,7 @@ export class CallSession {
 
   onClockSet(byMs: number): void {
     this.#state = shiftTimestamps(this.#state, byMs);
-    this.#options.house.onState(this.#state);
+    this.#options.services.onState(this.#state);
   }
 
   /**
@@ -292,10 +284,10 @@ export class CallSession {
   }
 
   #step(event: CallEvent): void {
-    const { clock, house } = this.#options;
+    const { clock, services } = this.#options;
     const { state, effects } = nextCallState(this.#state, event, clock.wallMs());
     this.#state = state;
-    house.onState(state);
+    services.onState(state);
     for (const effect of effects) this.#run(effect);
     this.#player.forgetDepartedLegs();
     this.#bridge.forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));
@@ -308,7 +300,7 @@ export class CallSession {
   }
 
   async #close(reason: EndReason): Promise<void> {
-    const { media, house } = this.#options;
+    const { media, services } = this.#options;
     const state = this.#state;
     this.#player.forgetMusic();
     let statistics: MediaStatistics | undefined;
@@ -317,7 +309,7 @@ export class CallSession {
       statistics = await this.#inOrder(() => media.close(state.mediaCallId));
     });
     this.#safely(() => {
-      house.onClosed(state, reason, statistics);
+      services.onClosed(state, reason, statistics);
     });
   }
 

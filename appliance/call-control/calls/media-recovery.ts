@@ -210,11 +210,11 @@ export class MediaRecovery {
 
   /** Recreates a session that rtpengine has lost; all parties get new ports. */
   async #rebuild(): Promise<void> {
-    const { media, house } = this.#options;
+    const { media, services } = this.#options;
     const { callId, caller, mediaCallId: lost } = this.#call.state();
     // Use a new ID: the partner's rtpengine may still have the lost session and would keep its ports if the call moved
     // there.
-    const mediaCallId = house.newMediaCallId(callId);
+    const mediaCallId = services.newMediaCallId(callId);
     try {
       if (caller.isAnswered) await this.#moveAll(caller, mediaCallId);
       // A ringing leg is offered the new session when it answers.
@@ -270,7 +270,7 @@ export class MediaRecovery {
       // silence.
       if (isOperatingError(error, 'SIGNALLING_GONE')) this.#call.apply({ kind: 'legEnded', legId });
       else if (isTransientFailure(error) && this.#call.state().name === 'seeking')
-        this.#options.house.partyLost(legId);
+        this.#options.services.partyLost(legId);
       throw error;
     }
   }
@@ -335,9 +335,9 @@ export class MediaRecovery {
       await renewKeys();
     } catch (error) {
       if (!(isTransientFailure(error) || isRelayUnavailable(error)) || triesLeft === 0) throw error;
-      const { clock, house } = this.#options;
+      const { clock, services } = this.#options;
       // Use a new ID, because it is unknown what a hung rtpengine did with the command.
-      const nextId = isRelayUnavailable(error) ? house.newMediaCallId(this.#call.state().callId) : rekeyId;
+      const nextId = isRelayUnavailable(error) ? services.newMediaCallId(this.#call.state().callId) : rekeyId;
       clock.schedule(RETRY_MS, () => void this.rekey(nextId, triesLeft - 1));
     } finally {
       // A hang-up in the meantime has closed only the session that the call had at that moment.

@@ -97,7 +97,7 @@ export class PromptPlayer {
       // Delay the greeting, so that a caller who is connected immediately does not hear a fragment of it.
       await this.#options.clock.sleep(GREETING_AFTER_MS);
       await this.#playAnnouncements(legId, [
-        ...this.#options.house.greeting(this.#call.state()),
+        ...this.#options.services.greeting(this.#call.state()),
         ...this.#afterGreeting,
       ]);
     } else await this.playMusic(legId);

@@ -20,7 +20,7 @@ import { openLog } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import { decodeALaw, toneFrame } from '../../../cluster/base/tone.js';
 import { MediaTicker } from '../../../ops/softphone/media-ticker.js';
-import { quietHouse, noopSignalling } from '../fakes/fake-call-house.js';
+import { noopServices, noopSignalling } from '../fakes/fake-call-services.js';
 import { findFreePort } from '../free-port.js';
 import { writePcmWav } from '../pcm-wav.js';
 import type { TestContext } from '../spec.js';
@@ -197,7 +197,7 @@ export class MediaLab {
       ringFirstMs,
       clock: this.clock,
       log: this.#log,
-      house: this.#house((offerId, seatId) => {
+      services: this.#services((offerId, seatId) => {
         call.apply({ kind: 'offerGranted', offerId, seatId });
       }),
     });
@@ -206,9 +206,9 @@ export class MediaLab {
     return line;
   }
 
-  #house(grant: (offerId: string, seatId: string) => void): CallServices {
+  #services(grant: (offerId: string, seatId: string) => void): CallServices {
     return {
-      ...quietHouse,
+      ...noopServices,
       findRoute: (target: Target) => {
         const telephone = this.#telephones.get(nameOf(target));
         if (telephone === undefined) return undefined;

@@ -10,7 +10,7 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
 import { mediaErrors } from '../../../../../appliance/call-control/media/errors.js';
-import { quietHouse, noopSignalling } from '../../../../support/fakes/fake-call-house.js';
+import { noopServices, noopSignalling } from '../../../../support/fakes/fake-call-services.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 /** A call session with scripted media and SIP fakes that record their commands. */
@@ -105,7 +105,7 @@ class Bench {
     this.call = new CallSession(openCall(facts, this.clock.wallMs()), {
       media,
       signalling,
-      house: this.#house(),
+      services: this.#services(),
       prompts: new PromptResolver('/prompts', () => ['zh']),
       clock: this.clock,
       ringFirstMs: 3000,
@@ -157,9 +157,9 @@ class Bench {
     };
   }
 
-  #house(): CallServices {
+  #services(): CallServices {
     return {
-      ...quietHouse,
+      ...noopServices,
       findRoute: () => ({
         devices: [['sip:8001@a']],
         from: { number: '1', name: undefined },

@@ -28,7 +28,7 @@ export const noopSignalling: SignallingPort = {
   probe: () => Promise.resolve({ status: 200, isUntrusted: false }),
 };
 
-export const quietHouse: CallServices = {
+export const noopServices: CallServices = {
   findRoute: () => undefined,
   enqueue: () => undefined,
   leaveQueue: () => undefined,
