@@ -35,7 +35,7 @@ import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
-import { CallControl, type CallControlOptions } from './call-control.js';
+import { composeCallControl, type CallControlOptions, type CallControlParts } from './compose.js';
 import { CdrWriter } from './cdr/cdr-writer.js';
 import { DialogSyncMonitor } from './replication/dialog-sync-monitor.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/open-cdr-store.js';
@@ -83,8 +83,7 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
     try {
       return (await readFile(path, 'utf8')).trim();
     } catch (error) {
-      if (!hasLogged)
-        log.warn({ err: error }, 'the SIP engine has not been here yet, waiting for its secret');
+      if (!hasLogged) log.warn({ err: error }, 'waiting for the SIP engine to create its secret file');
       await clock.sleep(SECRET_RETRY_MS);
     }
   }
@@ -94,7 +93,7 @@ function mediaOf(
   { site: { ports }, own }: ApplianceConfigs,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
   copies: RelayRecords | undefined,
-  control: () => CallControl,
+  control: () => CallControlParts,
 ): RtpengineMedia {
   return new RtpengineMedia({
     url: `ws://${LOOPBACK}:${String(ports.rtpengineHttp)}`,
@@ -105,7 +104,7 @@ function mediaOf(
     clock,
     log,
     onEvent: (event) => {
-      control().onMedia(event);
+      control().legs.onMedia(event);
     },
   });
 }
@@ -123,7 +122,7 @@ function openSelfTest({
   rng,
   ...parts
 }: Pick<SelfTestOptions, 'node' | 'media' | 'facts' | 'clock' | 'log'> & {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly reconciler: Reconciler;
   readonly rng: Rng;
 }): SelfTest {
@@ -136,7 +135,7 @@ function openSelfTest({
   return new SelfTest({
     ...parts,
     openParty: (hz) => ToneParty.open(LOOPBACK, hz, parts.clock, rng),
-    isEngineConnected: () => control.isEngineConnected,
+    isEngineConnected: () => control.engine.isConnected,
     hasCopies: () => reconciler.areReplicasReported || isAlone(),
     newMediaCallId: createIdSource({ node: parts.node, clock: parts.clock, rng }),
   });
@@ -148,7 +147,7 @@ function watchHolders(
   options: Omit<AddressOwnershipOptions, 'onHolder'>,
   listeners: () => {
     readonly takeover: Takeover;
-    readonly control: CallControl;
+    readonly control: CallControlParts;
     readonly stored: StoredCallbacks;
   },
 ): AddressOwnership {
@@ -163,7 +162,7 @@ function watchHolders(
 }
 
 interface StoredParts {
-  readonly control: CallControl;
+  readonly control: CallControlParts;
   readonly takeover: Takeover;
   readonly store: OpenedRecords;
   readonly clock: Clock;
@@ -175,7 +174,7 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
     store: store.callbacks,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
     settled: () => takeover.settled,
-    isKnown: (entryId) => control.hasQueueEntry(entryId),
+    isKnown: (entryId) => control.callbackCalls.hasQueueEntry(entryId),
     recall: (record) => {
       control.callbacks.restoreFromStore(record);
     },
@@ -188,13 +187,13 @@ function siteRoleChecks(file: string): Pick<CallControlOptions, 'isIsolated' | '
   return { isIsolated: () => isIsolated(file), isFenced: () => findSiteRole(file) === 'fenced' };
 }
 
-function startCalls(control: CallControl, clock: SteadyClock): void {
+function startCalls(control: CallControlParts, clock: SteadyClock): void {
   control.start();
   followClock(clock, control);
 }
 
 /** Applies clock steps promptly. Until then the partner, which has seen the step, would misinterpret our timestamps. */
-function followClock(clock: SteadyClock, control: CallControl): void {
+function followClock(clock: SteadyClock, control: CallControlParts): void {
   const byMs = clock.follow();
   if (byMs !== 0) control.onClockSet(byMs);
   clock.schedule(CLOCK_POLL_INTERVAL_MS, () => {
@@ -206,7 +205,7 @@ function followClock(clock: SteadyClock, control: CallControl): void {
 function notifyReady(socket: string, clock: Clock, log: Log): ReturnType<typeof openServiceNotify> {
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
-  notify.ready('takes calls');
+  notify.ready('accepting calls');
   const self = socketClient<CallControlContract>({ path: socket, deadlineMs: LIVENESS_TIMEOUT_MS, clock });
   notify.startWatchdog(async () => {
     await self('status');
@@ -307,7 +306,7 @@ async function main(): Promise<void> {
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
-  const control: CallControl = new CallControl({
+  const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
     isStandby: own.place === 'dr',

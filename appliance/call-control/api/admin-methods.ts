@@ -25,7 +25,7 @@ import { revisionOf } from '../../../firmware-config/derive/staff.js';
 import type { StaffChange, Telephony } from '../../../firmware-config/schema/telephony.js';
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
-import type { CallControl } from '../call-control.js';
+import type { AdminControl } from './admin-control.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
@@ -39,7 +39,7 @@ import type { Reconciler } from '../failover/reconciler.js';
 import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts {
-  readonly control: CallControl;
+  readonly control: AdminControl;
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
   readonly store: Pick<OpenedRecords, 'status'>;
   readonly facts: Pick<LiveRecordsPort, 'status'>;
@@ -156,15 +156,15 @@ async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<Staf
 function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
   const { control, media, store, facts, books, reconciler, engine, takeover } = parts;
   return {
-    calls: control.calls.length,
-    opened: control.opened,
-    waiting: Object.keys(control.queue.entries).length,
+    calls: control.calls.states.length,
+    opened: control.calls.opened,
+    waiting: Object.keys(control.acd.state.entries).length,
     seatsReady: control.seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable)
       .length,
     isMediaReachable: media.isReachable && !media.isHung,
-    isEngineConnected: control.isEngineConnected,
+    isEngineConnected: control.engine.isConnected,
     copies: engine.copies,
-    isDraining: control.isDraining,
+    isDraining: control.admission.isDraining,
     isOverloaded: control.load.isOverloaded,
     partner: control.hasPartner ? control.partner.status : null,
     tests: control.tests.list(),
@@ -180,7 +180,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
 }
 
 async function commandSeat(
-  control: CallControl,
+  control: AdminControl,
   params: Params<'commandSeat'>,
 ): Promise<{ outcome: string }> {
   const seatId = params.seat;
@@ -190,7 +190,7 @@ async function commandSeat(
       problem: `unknown seat "${seatId}"`,
       fix: 'Use the ID of a configured seat.',
     });
-  return { outcome: await control.command(seatId, commandOf(params)) };
+  return { outcome: await control.phones.command(seatId, commandOf(params)) };
 }
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
@@ -218,7 +218,7 @@ function describeCall(call: CallState): Unserialised<ControlCall> {
   };
 }
 
-function trunksOf({ trunks, lines, registrar }: CallControl): Unserialised<ControlTrunk[]> {
+function trunksOf({ trunks, lines, registrar }: AdminControl): Unserialised<ControlTrunk[]> {
   const registrations = registrar.list();
   return trunks.list().map((trunk) => ({
     ...trunk,
@@ -233,10 +233,10 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
   const { control } = parts;
   const methods = {
     status: () => statusOf(parts),
-    calls: () => control.calls.map(describeCall),
+    calls: () => control.calls.states.map(describeCall),
     seats: () => control.seats.list(),
     trunks: () => trunksOf(control),
-    queue: () => control.waiting,
+    queue: () => control.queue.waiting,
   };
   const picture = () => ({
     status: methods.status(),
@@ -252,20 +252,20 @@ export function adminMethods(parts: AdminParts): RpcMethods {
   const { control, books } = parts;
   const { routing, people, settings, telephony } = books;
   const callOf = ({ call: callId }: { readonly call: string }) => {
-    const call = control.calls.find((one) => one.callId === callId);
+    const call = control.calls.states.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
     return call;
   };
   const handlers: Handlers<CallControlContract> = {
     ...snapshotMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
-    directory: () => directoryOf(telephony, control.routing, control.seats.nodes),
+    directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, place } = callOf(params);
       const result = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
       if (result === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
       // This differs from the rule's department when that one is closed and another covers for it.
-      const departmentId = control.calls.find((one) => one.callId === callId)?.departmentId;
+      const departmentId = control.calls.states.find((one) => one.callId === callId)?.departmentId;
       return { ...result, departmentId };
     },
     routing: () => routing.status(),
@@ -285,8 +285,8 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       return { done: true };
     },
     drain: ({ isDraining }) => {
-      control.drain(isDraining);
-      return { isDraining, calls: control.calls.length };
+      control.admission.drain(isDraining);
+      return { isDraining, calls: control.calls.states.length };
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
     runTestCall: (params) => control.tests.run(params.number, params.trunk),

@@ -8,18 +8,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type {
-  CallEffect,
-  CallEvent,
-  CallState,
-  CallStep,
-  CallTransition,
-  EndReason,
-  CallbackRequest,
-  Leg,
-  Place,
-  Target,
-} from './model/call-types.js';
+import type { CallEffect, CallEvent, CallState, CallTransition, EndReason, Leg } from './model/call-types.js';
 import type { MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
 import { isUrgent } from './model/shown-number.js';
 import { nextCallState } from './model/next-call-state.js';
@@ -27,6 +16,7 @@ import { withAgreedCodec } from '../media/sdp.js';
 import type { OutgoingCall, SignallingPort } from '../ports/signalling-port.js';
 import { CallBridge } from './call-bridge.js';
 import type { CallContext } from './call-context.js';
+import type { CallServices } from './call-services.js';
 import { MediaRecovery } from './media-recovery.js';
 import { PromptPlayer } from './prompt-player.js';
 import { shiftTimestamps } from './model/clock-offset.js';
@@ -35,45 +25,10 @@ import type { PromptResolver } from '../prompts/prompt-resolver.js';
 /** How to reach a target, and the media profile to offer it. */
 export type Route = Omit<OutgoingCall, 'legId' | 'sdp'> & { readonly media: MediaProfile };
 
-/** The services that a call needs from call control. All are synchronous. */
-export interface CallHouse {
-  /** Resolves a target; returns undefined if it is currently unreachable. */
-  findRoute(target: Target, state: CallState): Route | undefined;
-  enqueue(callId: string, place: Place): void;
-  leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
-  moveInQueue(callId: string, place: Place): void;
-  /** Creates a callback request for the caller with this queue position. */
-  requestCallback(state: CallState, place: Place, reason: CallbackRequest['reason']): void;
-  raiseEmergency(callId: string, trigger: string): void;
-  undoEmergency(callId: string): void;
-  claimOffer(offerId: string, seatId: string): void;
-  /**
-   * Returns an offer to the ACD.
-   * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
-   */
-  refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
-  outsideFailed(callId: string): void;
-  /** Reports a party that sends no media and cannot be reached. */
-  partyLost(legId: string): void;
-  seatBusy(seatId: string, callId: string): void;
-  seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
-  /** Whether the partner accepts calls and has seats to ring. */
-  hasPartnerForCalls(): boolean;
-  /** Registers a leg as belonging to the call. */
-  ownLeg(legId: string, call: CallSession): void;
-  /** Creates an ID for another rtpengine session of this call. */
-  newMediaCallId(callId: string): string;
-  /** Returns the greeting files, in order, for a caller who is answered by the system. */
-  greeting(state: CallState): readonly string[];
-  onState(state: CallState): void;
-  onStep(state: CallState, step: CallStep): void;
-  onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void;
-}
-
 export interface CallSessionOptions {
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
-  readonly house: CallHouse;
+  readonly services: CallServices;
   readonly prompts: PromptResolver;
   /** How long a free seat rings before the caller is answered and greeted; 0 answers immediately. */
   readonly ringFirstMs: number;
@@ -129,16 +84,16 @@ export class CallSession {
     startMusic: ({ legId }) => void this.#logOnError(() => this.#player.startMusic(legId)),
     stopMusic: ({ legId }) => void this.#logOnError(() => this.#player.stopMusic(legId)),
     enqueue: ({ place }) => {
-      this.#options.house.enqueue(this.#state.callId, place);
+      this.#options.services.enqueue(this.#state.callId, place);
     },
     leaveQueue: ({ why }) => {
-      this.#options.house.leaveQueue(this.#state.callId, why);
+      this.#options.services.leaveQueue(this.#state.callId, why);
     },
     requestCallback: ({ place }) => {
-      this.#options.house.requestCallback(this.#state, place, 'asked');
+      this.#options.services.requestCallback(this.#state, place, 'asked');
     },
     claimOffer: ({ offerId, seatId }) => {
-      this.#options.house.claimOffer(offerId, seatId);
+      this.#options.services.claimOffer(offerId, seatId);
     },
     refuseOffer: ({ offerId, seatId, status, isUnrung }) => {
       const why = this.#bridge.isTransientStatus(status)
@@ -146,25 +101,25 @@ export class CallSession {
         : isUnrung === true
           ? 'unrung'
           : undefined;
-      this.#options.house.refuseOffer(offerId, seatId, why);
+      this.#options.services.refuseOffer(offerId, seatId, why);
     },
     outsideFailed: () => {
-      this.#options.house.outsideFailed(this.#state.callId);
+      this.#options.services.outsideFailed(this.#state.callId);
     },
     moveInQueue: ({ place }) => {
-      this.#options.house.moveInQueue(this.#state.callId, place);
+      this.#options.services.moveInQueue(this.#state.callId, place);
     },
     raiseEmergency: ({ trigger }) => {
-      this.#options.house.raiseEmergency(this.#state.callId, trigger);
+      this.#options.services.raiseEmergency(this.#state.callId, trigger);
     },
     undoEmergency: () => {
-      this.#options.house.undoEmergency(this.#state.callId);
+      this.#options.services.undoEmergency(this.#state.callId);
     },
     seatBusy: ({ seatId }) => {
-      this.#options.house.seatBusy(seatId, this.#state.callId);
+      this.#options.services.seatBusy(seatId, this.#state.callId);
     },
     seatFree: ({ seatId, needsWrapUp }) => {
-      this.#options.house.seatFree(seatId, this.#state.callId, needsWrapUp);
+      this.#options.services.seatFree(seatId, this.#state.callId, needsWrapUp);
     },
     notifyTransfer: ({ legId, status }) => {
       this.#options.signalling.notifyReferral(legId, status);
@@ -177,7 +132,7 @@ export class CallSession {
       this.#recovery.rebuild();
     },
     note: ({ step }) => {
-      this.#options.house.onStep(this.#state, step);
+      this.#options.services.onStep(this.#state, step);
     },
     close: ({ reason }) => void this.#close(reason),
     ignored: ({ event, why }) => {
@@ -207,7 +162,7 @@ export class CallSession {
       player: this.#player,
       recovery: this.#recovery,
       ownLeg: (legId) => {
-        options.house.ownLeg(legId, this);
+        options.services.ownLeg(legId, this);
       },
     });
   }
@@ -239,7 +194,7 @@ export class CallSession {
    * handles every call.
    */
   #abort(error: unknown): void {
-    const { media, signalling, house } = this.#options;
+    const { media, signalling, services } = this.#options;
     const { caller, other, joining, ringing, callId, mediaCallId } = this.#state;
     this.#log.error({ err: error }, 'call aborted after an internal error');
     this.#events.length = 0;
@@ -249,10 +204,10 @@ export class CallSession {
     for (const leg of legs) if (leg !== undefined) signalling.end(leg.legId);
     // The ACD itself may be at fault, so the other components must release the call regardless.
     this.#safely(() => {
-      house.leaveQueue(callId, 'elsewhere');
+      services.leaveQueue(callId, 'elsewhere');
     });
     this.#safely(() => {
-      house.onClosed(this.#state, 'internalError', undefined);
+      services.onClosed(this.#state, 'internalError', undefined);
     });
     void this.#logOnError(async () => {
       await media.close(mediaCallId);
@@ -265,7 +220,7 @@ export class CallSession {
     this.#bridge.markAdopted();
     this.#options.media.adopt(state.mediaCallId);
     this.#state = state;
-    this.#options.house.onState(state);
+    this.#options.services.onState(state);
     try {
       for (const effect of effects) this.#run(effect);
     } catch (error) {
@@ -283,7 +238,7 @@ export class CallSession {
 
   onClockSet(byMs: number): void {
     this.#state = shiftTimestamps(this.#state, byMs);
-    this.#options.house.onState(this.#state);
+    this.#options.services.onState(this.#state);
   }
 
   /**
@@ -329,10 +284,10 @@ export class CallSession {
   }
 
   #step(event: CallEvent): void {
-    const { clock, house } = this.#options;
+    const { clock, services } = this.#options;
     const { state, effects } = nextCallState(this.#state, event, clock.wallMs());
     this.#state = state;
-    house.onState(state);
+    services.onState(state);
     for (const effect of effects) this.#run(effect);
     this.#player.forgetDepartedLegs();
     this.#bridge.forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));
@@ -345,7 +300,7 @@ export class CallSession {
   }
 
   async #close(reason: EndReason): Promise<void> {
-    const { media, house } = this.#options;
+    const { media, services } = this.#options;
     const state = this.#state;
     this.#player.forgetMusic();
     let statistics: MediaStatistics | undefined;
@@ -354,7 +309,7 @@ export class CallSession {
       statistics = await this.#inOrder(() => media.close(state.mediaCallId));
     });
     this.#safely(() => {
-      house.onClosed(state, reason, statistics);
+      services.onClosed(state, reason, statistics);
     });
   }
 

@@ -4,12 +4,13 @@ import type { CallEvent, CallState } from '../../../../../appliance/call-control
 import type { MediaPort } from '../../../../../appliance/call-control/ports/media-port.js';
 import type { SignallingPort } from '../../../../../appliance/call-control/ports/signalling-port.js';
 import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import { CallSession, type CallHouse } from '../../../../../appliance/call-control/calls/call-session.js';
+import type { CallServices } from '../../../../../appliance/call-control/calls/call-services.js';
+import { CallSession } from '../../../../../appliance/call-control/calls/call-session.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
 import { mediaErrors } from '../../../../../appliance/call-control/media/errors.js';
-import { quietHouse, noopSignalling } from '../../../../support/fakes/fake-call-house.js';
+import { noopServices, noopSignalling } from '../../../../support/fakes/fake-call-services.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 /** A call session with scripted media and SIP fakes that record their commands. */
@@ -104,7 +105,7 @@ class Bench {
     this.call = new CallSession(openCall(facts, this.clock.wallMs()), {
       media,
       signalling,
-      house: this.#house(),
+      services: this.#services(),
       prompts: new PromptResolver('/prompts', () => ['zh']),
       clock: this.clock,
       ringFirstMs: 3000,
@@ -156,9 +157,9 @@ class Bench {
     };
   }
 
-  #house(): CallHouse {
+  #services(): CallServices {
     return {
-      ...quietHouse,
+      ...noopServices,
       findRoute: () => ({
         devices: [['sip:8001@a']],
         from: { number: '1', name: undefined },
