@@ -97,15 +97,19 @@ function bearerOf({ headers }: FastifyRequest): string | undefined {
   return /^Bearer (\S+)$/.exec(headers.authorization ?? '')?.[1];
 }
 
+/** Returns the request's API key. Personal routes such as password, passkeys and logout ignore API keys. */
+function findApiKey(access: Access, request: FastifyRequest): string | undefined {
+  return isPersonal(access) ? undefined : bearerOf(request);
+}
+
 async function authenticate(
   access: Access,
   request: FastifyRequest,
   { identity }: AccessOptions,
 ): Promise<Session | undefined> {
   if (access === 'second') return identity.findPendingLogin(findCookie(request, 'second'));
-  const key = bearerOf(request);
-  // API keys are not accepted on personal routes such as password, passkeys and logout.
-  if (key !== undefined && !isPersonal(access)) return identity.findApiClient(key);
+  const key = findApiKey(access, request);
+  if (key !== undefined) return identity.findApiClient(key);
   return identity.findSession(findCookie(request, 'session'));
 }
 
@@ -133,8 +137,8 @@ async function authorize(request: FastifyRequest, options: AccessOptions): Promi
   request.session = await authenticate(access, request, options);
   if (request.session === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
   if (access === 'second') return;
-  // An assigned password need not be changed when the request uses an API key.
-  const isByPassword = bearerOf(request) === undefined;
+  // An assigned password need not be changed when the request was authenticated by an API key.
+  const isByPassword = findApiKey(access, request) === undefined;
   if (access !== 'anyone' && isByPassword && request.session.account.isPasswordGiven === true)
     throw panelErrors.PANEL_PASSWORD_GIVEN();
   if (isAllowed(access, request.session.account.roles)) return;

@@ -141,7 +141,8 @@ function addCommands(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/calls/:callId/emergency/undo', async ({ params, session }) => {
     const { node } = getLiveCall(parts, session, params.callId);
     const outcome = await sendCallCommand(parts, node, 'undoEmergency', { call: params.callId });
-    identity.audit(session.account.accountId, 'emergencyUndone', params.callId, 'done', {});
+    if (outcome.isUndone)
+      identity.audit(session.account.accountId, 'emergencyUndone', params.callId, 'done', {});
     return outcome;
   });
   routes.add('POST /api/calls/:callId/callback/end', async ({ params, session }) => {

@@ -114,6 +114,12 @@ spec('setup and login', (it) => {
       'PANEL_PASSWORD_GIVEN',
       'otherwise the administrator who set the password could register a lasting passkey',
     );
+    const withBearer = await panel.server.inject({
+      method: 'POST',
+      url: '/api/passkeys/options',
+      headers: { ...panel.headers(opened.cookie), authorization: 'Bearer x' },
+    });
+    assert.match(withBearer.body, 'PANEL_PASSWORD_GIVEN', 'an unused bearer token does not lift the rule');
     const choose = (password: string): Promise<PanelResponse> =>
       post(panel, '/api/session/password', { old: given.password, password }, opened.cookie);
     assert.is((await choose(given.password)).body.error?.code, 'PANEL_WEAK_PASSWORD');

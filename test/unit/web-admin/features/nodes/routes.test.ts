@@ -53,6 +53,33 @@ spec('ending a callback request', (it) => {
   });
 });
 
+spec('undoing an emergency', (it) => {
+  it('is audited only if the call was still marked as an emergency', async () => {
+    const panel = await openPanel();
+    panel.answers.set('queue', [
+      {
+        callId: 'k-1',
+        departmentId: 'reception',
+        priority: 0,
+        arrivedWallMs: 0,
+        mediaNode: 'a',
+        callback: { number: '139', trunkId: 'main', reason: 'lost' },
+      },
+    ]);
+    panel.live.start();
+    await panel.clock.advance(0);
+    panel.live.stop();
+    const headers = panel.headers(await panel.logIn(['supervisor'], ['reception']));
+    for (const isUndone of [true, false]) {
+      panel.answers.set('undoEmergency', { isUndone });
+      const url = '/api/calls/k-1/emergency/undo';
+      const answer = await panel.server.inject({ method: 'POST', url, headers });
+      assert.equal(answer.json(), { isUndone });
+    }
+    assert.equal(auditOf(panel), [['emergencyUndone', 'k-1', 'done']]);
+  });
+});
+
 spec('node commands', (it) => {
   it("send an address move to the address's current owner", async () => {
     const panel = await openWatching();
