@@ -1,7 +1,7 @@
 /**
  * Entry point of a node's admin panel.
  *
- *     node dist/web-admin/main.js --site <site document> --node <node document>
+ *     node dist/web-admin/main.js --site <site document> --node <node document> [--demo-login]
  *
  * Invariant: no call depends on the panel, and it can start, log users in and show this node without the store or any
  * other node.
@@ -13,6 +13,7 @@ import { createIdSource } from '../cluster/base/ids.js';
 import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
+import { DEMO_LOGIN_FLAG } from '../cluster/contracts/demo-login.js';
 import { isIsolated } from '../cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '../cluster/store/batching-writer.js';
 import { FailoverStore } from '../cluster/store/failover-store.js';
@@ -67,6 +68,7 @@ interface Parts extends Documents {
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
+  readonly hasDemoLogin: boolean;
 }
 
 function openStore({ site, node, own, clock }: Parts): FailoverStore {
@@ -162,6 +164,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
     house: openIdentityProviders(parts),
+    hasDemoLogin: parts.hasDemoLogin,
     nextId: createIdSource({ node: own.id, clock, rng }),
   });
   return { identity, tls: { key, cert }, firstCode };
@@ -229,12 +232,15 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
 }
 
 async function main(): Promise<void> {
-  const documents = await readConfigs(process.argv.slice(2));
+  const args = process.argv.slice(2);
+  const hasDemoLogin = args.includes(DEMO_LOGIN_FLAG);
+  const documents = await readConfigs(args.filter((word) => word !== DEMO_LOGIN_FLAG));
   const { site, node, own } = documents;
   const clock = new RealClock();
   const rng = systemRng();
   const log = openLog({ name: 'admin', node: own.id, level: node.logLevel });
-  const parts: Parts = { ...documents, clock, rng, log };
+  const parts: Parts = { ...documents, clock, rng, log, hasDemoLogin };
+  if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
   const store = openStore(parts);

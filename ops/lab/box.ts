@@ -24,6 +24,7 @@ import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
 import { getSpace, planBox, type BoxPlan } from './box-plan.js';
+import { linkDemoAgent } from './demo-login.js';
 import { claimBox, releaseBox } from './leftovers.js';
 import type { MachineInspection } from './machine/inspection.js';
 import { machineLayout } from './machine/machine-layout.js';
@@ -41,6 +42,8 @@ export interface BoxOptions {
   readonly calls?: CallConfigs;
   /** Extra fields for the configuration of each node. */
   readonly node?: object;
+  /** Whether the panel offers one-click demo accounts. Defaults to false. */
+  readonly hasDemoLogin?: boolean;
   readonly clock: Clock;
   /** Path of the rqlited executable. */
   readonly rqlited: string;
@@ -68,9 +71,10 @@ const runStep: StepRunner = async (work) => {
   await work();
 };
 
-function demonstrationHospital(site: Site): CallConfigs {
+function demonstrationHospital({ site, hasDemoLogin = false }: BoxOptions): CallConfigs {
   const routing = parseRouting(exampleRouting);
-  return { routing, telephony: parseTelephony(exampleTelephony(), { routing, site }) };
+  const telephony = parseTelephony(exampleTelephony(), { routing, site });
+  return { routing, telephony: hasDemoLogin ? linkDemoAgent(telephony) : telephony };
 }
 
 const program = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
@@ -100,7 +104,7 @@ export class Box {
       seed: options.boxId,
     });
     this.#faults = new NetworkFaults(this.plan, this.network);
-    this.#calls = options.calls ?? demonstrationHospital(options.site);
+    this.#calls = options.calls ?? demonstrationHospital(options);
     this.#machines = new Map(options.site.nodes.map(({ id }) => [id, this.#makeMachine(id, id)]));
   }
 
@@ -452,6 +456,7 @@ export class Box {
         site,
         node: parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node }),
         calls: this.#calls,
+        hasDemoLogin: this.#options.hasDemoLogin ?? false,
       },
       clock,
       onReport: (machine, report) => {

@@ -2,7 +2,7 @@
  * Tests the lab commands as a user runs them: the built programs, their output, their exit codes and what they leave
  * behind.
  */
-import { get } from 'node:https';
+import { get, request } from 'node:https';
 import { join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
 import { systemRng } from '../../cluster/base/rng.js';
@@ -49,6 +49,29 @@ function askPanel(url: string): Promise<string> {
         resolve(`${String(response.statusCode)} ${body}`);
       });
     }).on('error', reject);
+  });
+}
+
+/** Requests a demo login, or with a cookie the current session. Returns the status and body, and the new cookie. */
+function requestSession(url: string, cookie?: string): Promise<{ text: string; cookie: string }> {
+  const isLogin = cookie === undefined;
+  const options = {
+    method: isLogin ? 'POST' : 'GET',
+    headers: isLogin ? { 'x-wardline': '1', 'content-type': 'application/json' } : { cookie },
+    agent: false,
+    rejectUnauthorized: false,
+  };
+  return new Promise((resolve, reject) => {
+    request(`${url}api/session${isLogin ? '/demo' : ''}`, options, (response) => {
+      let text = `${String(response.statusCode)} `;
+      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+      response.on('end', () => {
+        const cookies = (response.headers['set-cookie'] ?? []).map((line) => line.split(';')[0] ?? '');
+        resolve({ text, cookie: cookies.filter((one) => !one.endsWith('=')).join('; ') });
+      });
+    })
+      .on('error', reject)
+      .end(isLogin ? JSON.stringify({ role: 'operations' }) : undefined);
   });
 }
 
@@ -102,6 +125,9 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     assert.is.not(panelOf(one), panelOf(two));
     assert.match(await askPanel(panelOf(one)), /^200 .*"a"/);
     assert.match(await askPanel(panelOf(two)), /^200 /);
+    assert.match(one.output, /click a demo account.*\n +one-time code [A-Z2-7-]+ /);
+    const demo = await requestSession(panelOf(one));
+    assert.match(demo.text, /^200 .*"state":"open".*"node":"a"/);
 
     assert.match((await lab('status')).output, /several boxes are running: /);
     const again = await lab('start', '--box', first);
@@ -151,6 +177,8 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     await does(/^node a has lost its power.*\nundo: .* power-on a/, 'kill', 'a');
     await untilStatus('b has both addresses', first, /^ {4}10\.77\.0\.11 +MASTER/m);
     assert.match(await askPanel(panelOf(one)), /^200 .*"b"/);
+    for (const cookie of [demo.cookie, undefined])
+      assert.match((await requestSession(panelOf(one), cookie)).text, /^200 .*"state":"open".*"node":"b"/);
     await does(/^node a is on again/, 'power-on', 'a');
     const json = JSON.parse((await lab('status', '--json', '--box', first)).output) as { box: string };
     assert.is(json.box, first);
@@ -183,6 +211,10 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     await next.shows(/Ctrl-C takes everything down/, 60_000);
     assert.match(next.output, new RegExp(`^ +\\d+\\.\\d s {2}box "${first}"; removed .*${killed}`, 'm'));
     assert.equal(await traces.get(killed)?.findNamed(), []);
+
+    assert.not.match(next.output, /demo account/);
+    assert.match(next.output, /one-time code [A-Z2-7-]+ /);
+    assert.match((await requestSession(panelOf(next))).text, /^404 /);
 
     assert.match(next.output, new RegExp(`attached to ${lan}:`));
     assert.is(await inOffice('ping', '-c', '1', '-W', '2', '10.77.0.11'), 'answered');

@@ -14,6 +14,7 @@ import type {
 import { isOperatingError } from '../../cluster/base/errors.js';
 import type { SignIn } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
+import { ensureDemoAccount } from './demo-accounts.js';
 import type { FirstCodePort } from './first-code.js';
 import { ensureExternalAccount } from './enterprise-accounts.js';
 import type { EnterpriseDirectoryPort, SsoPort, SignInPending } from './enterprise-port.js';
@@ -28,7 +29,7 @@ import {
   type LoginAttempts,
 } from './login-attempts.js';
 import type { PasskeysPort, RelyingParty } from './passkeys.js';
-import { isWallBoard } from './model/roles.js';
+import { isWallBoard, type DemoRole } from './model/roles.js';
 import { PasswordStrength } from './password-strength.js';
 import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';
@@ -53,6 +54,8 @@ export interface IdentityOptions {
   readonly passkeys: PasskeysPort;
   readonly firstCode: FirstCodePort;
   readonly house: IdentityProviders;
+  /** Enables one-click demo accounts. Only the lab sets it (cluster/contracts/demo-login.ts). */
+  readonly hasDemoLogin?: boolean;
   readonly nextId: () => string;
   readonly clock: Clock;
   readonly rng: Rng;
@@ -188,6 +191,22 @@ export class Identity {
     book.merge({ accounts: [account] });
     this.audit(account.accountId, 'firstAccount', account.name, 'done', {});
     return this.#issuePendingToken(account);
+  }
+
+  /**
+   * Logs in to the demo account of a role, without credentials.
+   * @returns The session token.
+   * @throws PANEL_NOT_FOUND unless the demo login is enabled; PANEL_WRONG_LOGIN, PANEL_NAME_TAKEN, STORE_...
+   */
+  async logInToDemo(role: DemoRole): Promise<string> {
+    if (this.options.hasDemoLogin !== true)
+      throw panelErrors.PANEL_NOT_FOUND({ what: 'demo account', id: role });
+    const account = await ensureDemoAccount(this, role);
+    if (account.isDisabled) {
+      this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'demo' });
+      throw panelErrors.PANEL_WRONG_LOGIN();
+    }
+    return this.#issueSession(account, 'demo');
   }
 
   newRecord(input: {

@@ -57,6 +57,11 @@ export function planPanelListen(args: StartArguments, port: number): readonly Pa
   return address === EVERY_ADDRESS || address === LOOPBACK ? [wanted] : [own, wanted];
 }
 
+/** Demo accounts need no credentials, so they are offered only if no option can expose the panel. Pure. */
+export function decideDemoLogin({ panelListen, attach }: StartArguments): boolean {
+  return panelListen === undefined && attach === undefined;
+}
+
 /** Checks whether a panel responds. The placeholder for an unavailable panel responds with 502. */
 function hasPanel(url: string): Promise<boolean> {
   return new Promise((resolve) => {
@@ -93,6 +98,7 @@ class BoxStart {
       rqlited,
       ...(rqlitedMajor === undefined ? {} : { rqlitedMajor }),
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
+      hasDemoLogin: decideDemoLogin(args),
       nodeProgram,
       projectRoot,
       logArchive: options.logArchive,
@@ -286,10 +292,13 @@ class BoxStart {
   }
 
   #renderHints(): string {
-    const { boxId } = this.#options;
+    const { boxId, args } = this.#options;
     const [url = ''] = this.#panelUrls;
     const rows = [
       ['panel', url],
+      ...(decideDemoLogin(args)
+        ? [['', 'click a demo account to log in; or, before the first demo login:'] as const]
+        : []),
       ...(this.#firstCode === undefined
         ? []
         : [['', `one-time code ${this.#firstCode} makes the first account`] as const]),

@@ -37,6 +37,8 @@ export const START_HELP = `Brings a site in a box up in the foreground; Ctrl-C t
   --panel-listen ADDR[:PORT] the panel listens there too; default: 127.0.0.1 only
   --help                    this text
 
+  The login page offers one-click demo accounts, except with --attach or --panel-listen.
+
   RQLITED in the environment names an rqlited to use instead of the one from the npm package.
   WARDLINE_LOG_ARCHIVE names a folder that receives the nodes' logs when the lab site stops.
 `;

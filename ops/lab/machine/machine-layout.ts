@@ -11,6 +11,8 @@ export interface MachineConfigs {
   readonly site: Site;
   readonly node: NodeConfig;
   readonly calls: CallConfigs;
+  /** Whether the supervisor starts the panel with demo accounts. */
+  readonly hasDemoLogin?: boolean;
 }
 
 export interface MachineLayout {

@@ -10,6 +10,7 @@ import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
+import { enableDemoLogin } from '../demo-login.js';
 import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';
 import { findAddresses, findOpenFilesHardMax } from './inspect.js';
@@ -33,8 +34,10 @@ function emit(event: object): void {
   process.stdout.write(`${JSON.stringify(event)}\n`);
 }
 
-const { site, node, calls } = JSON.parse(await readFile(layout.documents, 'utf8')) as MachineConfigs;
-const services = planServices(site, node);
+const configs = JSON.parse(await readFile(layout.documents, 'utf8')) as MachineConfigs;
+const { site, node, calls, hasDemoLogin = false } = configs;
+const planned = planServices(site, node);
+const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
 
 const users = await openUserTable(
   (path, text) => appendFile(path, text),

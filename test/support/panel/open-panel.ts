@@ -83,6 +83,7 @@ export interface OpenedPanel {
 
 export interface PanelSetup {
   readonly house?: IdentityProviders;
+  readonly hasDemoLogin?: boolean;
   readonly status?: StatusSourcePort;
   readonly nodeId?: string;
   readonly store?: FakeIdentityStore;
@@ -158,6 +159,7 @@ function makeIdentity(
     passwords: plainPasswords,
     passkeys: setup.passkeys ?? noPasskeys,
     house: setup.house ?? { settings: {} },
+    hasDemoLogin: setup.hasDemoLogin ?? false,
     nextId: createIdSource({ node: nodeId, clock, rng }),
   });
 }

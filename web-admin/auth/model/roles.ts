@@ -11,6 +11,22 @@ export const OPERATOR_ROLES = [
 /** Roles that may take calls. */
 export const AGENT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
 
+/** Roles that have a demo account in the lab, in display order. API clients have none, because they use a key. */
+export const DEMO_ROLES = [
+  'dutyManager',
+  'operations',
+  'supervisor',
+  'agent',
+  'wallBoard',
+  'complianceOfficer',
+  'auditor',
+  'systemAdministrator',
+  'securityAdministrator',
+  'auditAdministrator',
+] as const satisfies readonly Role[];
+
+export type DemoRole = (typeof DEMO_ROLES)[number];
+
 /**
  * Roles that see only the callers and CDRs of their own departments, unless the account also has a role that sees all.
  */

@@ -125,6 +125,7 @@ export const en: Record<keyof typeof zh, string> = {
   'factor.password': 'Password',
   'factor.totp': 'Authenticator app',
   'factor.passkey': 'Passkey',
+  'factor.demo': 'Demo login',
   'factor.oidc': 'Single sign-on',
 
   'told.none': 'none',

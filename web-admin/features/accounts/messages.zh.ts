@@ -122,6 +122,7 @@ export const zh = {
   'factor.password': '密码',
   'factor.totp': '动态验证码',
   'factor.passkey': '通行密钥',
+  'factor.demo': '演示登录',
   'factor.oidc': '统一身份认证',
 
   'told.none': '无',

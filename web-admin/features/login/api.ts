@@ -1,5 +1,6 @@
 /** API contract for login, logout, 2FA and the user's own credentials. */
 import Type, { type Static } from 'typebox';
+import { DEMO_ROLES } from '../../auth/model/roles.js';
 import { Done, strict, text, opaqueObject, type Endpoint } from '../../http/endpoint.js';
 
 const name = Type.String({
@@ -52,6 +53,8 @@ export const SessionView = Type.Object({
   ),
   /** Label of the single sign-on button, if single sign-on is configured. */
   signInPage: Type.Optional(Type.Object({ zh: Type.String(), en: Type.String() })),
+  /** In the lab only: the roles that have a one-click demo account. */
+  demoRoles: Type.Optional(Type.Array(Type.Enum(DEMO_ROLES))),
   account: Type.Optional(AccountView),
   expiresWallMs: Type.Optional(Type.Number()),
 });
@@ -78,6 +81,15 @@ export const SESSION_API = {
         displayName: text(64, 'Enter a display name of at most 64 characters.'),
         password: newPassword,
       },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/demo': {
+    summary: 'Log in to a demo account (lab only; 404 in production)',
+    access: 'public',
+    body: Type.Object(
+      { role: Type.Enum(DEMO_ROLES, { description: 'Choose one of the demo accounts.' }) },
       strict,
     ),
     response: SessionView,

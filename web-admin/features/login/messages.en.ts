@@ -31,4 +31,11 @@ export const en: Record<keyof typeof zh, string> = {
   'second.codeNeeded': 'Enter the 6-digit code',
   'second.finish': 'Log in',
   'second.passkey': 'Use a passkey',
+
+  'demo.intro': 'This is a demo site. Choose a role to log in without a password.',
+  'demo.approvals':
+    'To try a two-person approval, request it as Operations, then approve it as Duty manager.',
+  'demo.useFirstCode': 'Create an account with the setup code',
+  'demo.usePassword': 'Log in with a password',
+  'demo.back': 'Use a demo account',
 };

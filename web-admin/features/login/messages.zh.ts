@@ -27,4 +27,10 @@ export const zh = {
   'second.codeNeeded': '请输入 6 位动态验证码',
   'second.finish': '登录',
   'second.passkey': '使用通行密钥',
+
+  'demo.intro': '这是演示站点。选择一个角色即可登录，无需密码。',
+  'demo.approvals': '体验双人审批：先以“运维”身份提交申请，再以“值班主任”身份批准。',
+  'demo.useFirstCode': '使用一次性初始化码创建账号',
+  'demo.usePassword': '使用密码登录',
+  'demo.back': '使用演示账号',
 };

@@ -1,4 +1,5 @@
 /** Routes for login, logout, 2FA and the user's own credentials. */
+import { isIPv4 } from 'node:net';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { clearCookies, findCookie, setCookie } from '../../http/access.js';
@@ -6,7 +7,7 @@ import type { AccountView, SessionView } from './api.js';
 import { panelErrors } from '../../errors.js';
 import type { StartedFlow, Identity, Session } from '../../auth/identity.js';
 import type { RelyingParty } from '../../auth/passkeys.js';
-import { isWallBoard } from '../../auth/model/roles.js';
+import { DEMO_ROLES, isWallBoard } from '../../auth/model/roles.js';
 import { IDLE_MS, RENEW_AFTER_MS } from '../../auth/session-tokens.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
@@ -41,6 +42,14 @@ function relyingPartyOf(request: FastifyRequest): RelyingParty {
   return { host: request.hostname, origin: `https://${request.host}` };
 }
 
+/**
+ * Returns true if the request names the panel by IP address or as localhost. The demo login requires this, because a
+ * hostile page whose own host name resolves to loopback would pass the origin check (DNS rebinding).
+ */
+function isAddressedDirectly({ hostname }: FastifyRequest): boolean {
+  return hostname === 'localhost' || isIPv4(hostname);
+}
+
 async function describeSession(identity: Identity, request: FastifyRequest): Promise<SessionView> {
   const { isFirst } = identity;
   const { node } = identity.options;
@@ -50,7 +59,14 @@ async function describeSession(identity: Identity, request: FastifyRequest): Pro
   if (second !== undefined) return viewSecond(identity, second.account);
   const { settings } = identity.options.house;
   const signInPage = settings.oidc?.names;
-  return { state: 'none', isFirst, node, ...(signInPage === undefined || isFirst ? {} : { signInPage }) };
+  const offersDemo = identity.options.hasDemoLogin === true && isAddressedDirectly(request);
+  return {
+    state: 'none',
+    isFirst,
+    node,
+    ...(signInPage === undefined || isFirst ? {} : { signInPage }),
+    ...(offersDemo ? { demoRoles: [...DEMO_ROLES] } : {}),
+  };
 }
 
 function viewSecond(identity: Identity, account: AccountRecord): SessionView {
@@ -110,6 +126,11 @@ function addFirstStep(routes: RouteRegistry, identity: Identity): void {
   routes.add('POST /api/session/first', async ({ body, request, reply }) =>
     respondWithToken(identity, reply, 'second', await identity.createFirstAccount(body, request.ip)),
   );
+  routes.add('POST /api/session/demo', async ({ body, request, reply }) => {
+    if (!isAddressedDirectly(request))
+      throw panelErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });
+    return respondWithToken(identity, reply, 'session', await identity.logInToDemo(body.role));
+  });
 }
 
 /**

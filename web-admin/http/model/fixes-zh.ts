@@ -42,6 +42,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter an approval ID.': '请填写审批编号。',
   'Use "approve", "refuse" or "withdraw".': '请选择同意、拒绝或撤回。',
   'Enter a note of at most 500 characters.': '备注最多 500 个字符。',
+  'Choose one of the demo accounts.': '请选择一个演示账号。',
   'Enter your username.': '请填写用户名。',
   'Enter your password.': '请填写密码。',
   'Send the query string of the redirect URL, starting with "?".': '请提交回调地址中以“?”开头的查询字符串。',

@@ -12,6 +12,7 @@ const PUBLIC = [
   'GET /api/status',
   'GET /healthz',
   'POST /api/session',
+  'POST /api/session/demo',
   'POST /api/session/first',
   'POST /api/session/house',
   'POST /api/session/house/answer',

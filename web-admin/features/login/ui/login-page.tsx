@@ -11,6 +11,7 @@ import { authenticateWithPasskey } from '../../../ui/passkeys.ts';
 import { toApiError } from '../../../ui/use-query.ts';
 import { useTitle } from '../../../ui/use-title.ts';
 import type { GateProps } from '../../../ui/gate.tsx';
+import { DemoLogin } from './demo-login.tsx';
 import { PasswordForm } from './password-form.tsx';
 
 interface StepProps {
@@ -308,8 +309,27 @@ export function GivenPasswordPage({ session, setSession }: StepProps): ReactNode
 
 export function LoginPage(props: StepProps & GateProps): ReactNode {
   const t = useTexts();
-  const { session } = props;
+  const { session, setSession } = props;
+  const [wantsForm, setWantsForm] = useState(false);
   const isSecond = session.state === 'second';
+  const toggleForm = (label: string): ReactNode => (
+    <Button
+      type="link"
+      block
+      onClick={() => {
+        setWantsForm(!wantsForm);
+      }}
+    >
+      {label}
+    </Button>
+  );
+  if (session.demoRoles !== undefined && !wantsForm)
+    return (
+      <LoginFrame node={session.node}>
+        <DemoLogin roles={session.demoRoles} setSession={setSession} />
+        {toggleForm(t(session.isFirst ? 'demo.useFirstCode' : 'demo.usePassword'))}
+      </LoginFrame>
+    );
   return (
     <LoginFrame node={session.node}>
       <Steps
@@ -328,6 +348,7 @@ export function LoginPage(props: StepProps & GateProps): ReactNode {
           <SsoButton {...props} />
         </>
       )}
+      {session.demoRoles === undefined ? null : toggleForm(t('demo.back'))}
     </LoginFrame>
   );
 }

@@ -1,4 +1,4 @@
-import { planPanelListen } from '../../../../../ops/lab/command/run-start.js';
+import { decideDemoLogin, planPanelListen } from '../../../../../ops/lab/command/run-start.js';
 import { parseStartArguments, START_HELP } from '../../../../../ops/lab/command/start-arguments.js';
 import { parseRqlitedMajor } from '../../../../../ops/lab/find-rqlited.js';
 import { assert, spec } from '../../../../support/spec.js';
@@ -46,6 +46,14 @@ spec('npm start arguments', (it) => {
     assert.is(listen(), '127.0.0.1:8443+');
     assert.is(listen('--panel-listen', '192.0.2.2:80'), '127.0.0.1:8443+ 192.0.2.2:80');
     assert.is(listen('--panel-listen', '0.0.0.0'), '0.0.0.0:8443+');
+  });
+
+  it('enable demo accounts unless the panel may be exposed', () => {
+    const hasDemo = (...words: string[]): boolean => decideDemoLogin(parseStartArguments(words));
+    assert.is(hasDemo(), true);
+    assert.is(hasDemo('--layout', 'two-two-one', '--calls', '0'), true);
+    assert.is(hasDemo('--panel-listen', '0.0.0.0'), false);
+    assert.is(hasDemo('--attach', 'eth0'), false);
   });
 });
 
