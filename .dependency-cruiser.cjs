@@ -73,7 +73,8 @@ const PACKAGE_ROOMS = [
   },
   {
     package: 'browser-libraries',
-    names: 'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@simplewebauthn/browser',
+    names:
+      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@simplewebauthn/browser|@tanstack/[^/]+|wouter',
     room: BROWSER,
   },
   {

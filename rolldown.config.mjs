@@ -45,8 +45,8 @@ const shapes = {
 export default Object.entries(PROGRAMS).map(([name, main]) => ({
   input: resolve(here, `dist/${main}.js`),
   platform: 'node',
-  // Contains a native addon, which is loaded from its own folder.
-  external: ['@node-rs/argon2'],
+  // These packages load files from their own folders: a native addon and static assets.
+  external: ['@node-rs/argon2', '@fastify/swagger-ui'],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
   transform: { define: NEVER_SET },
   plugins: [quieten, shapes],

@@ -9,6 +9,7 @@ import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import staticFiles from '@fastify/static';
 import swagger from '@fastify/swagger';
+import swaggerUi from '@fastify/swagger-ui';
 import {
   fastify,
   LogController,
@@ -20,7 +21,6 @@ import type { Clock } from '../cluster/base/clock.js';
 import type { Log } from '../cluster/base/log.js';
 import type { CdrReadPort } from '../cluster/store/cdr/cdr-read-port.js';
 import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
-import { renderApiPage } from './http/api-page.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
@@ -143,6 +143,24 @@ async function addDescription(server: FastifyInstance, { settings }: PanelOption
   });
 }
 
+/** Serves the OpenAPI description, and Swagger UI at /api. Register it as a plugin, so that its hook stays local. */
+async function addApiReference(scope: FastifyInstance): Promise<void> {
+  scope.addHook('onRoute', (route) => {
+    route.config = { ...route.config, access: VIEWERS_AND_API_CLIENTS };
+  });
+  scope.get('/api/openapi.json', { schema: { hide: true } }, () => scope.swagger());
+  await scope.register(swaggerUi, {
+    routePrefix: '/api',
+    theme: { title: 'Wardline API' },
+    uiConfig: {
+      // The default layout has a logo with an inline style, which the content security policy blocks.
+      layout: 'BaseLayout',
+      // The page is a reference. "Try it out" would send real commands with the reader's session.
+      supportedSubmitMethods: [],
+    },
+  });
+}
+
 async function addPages(server: FastifyInstance, options: PanelOptions, show: PageMaker): Promise<void> {
   const { pages } = options;
   const access = 'public' as const;
@@ -237,11 +255,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addPromptRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     routes.close();
-    const forViewers = { config: { access: VIEWERS_AND_API_CLIENTS }, schema: { hide: true } };
-    scope.get('/api/openapi.json', forViewers, () => scope.swagger());
-    scope.get('/api', forViewers, (_request, reply) =>
-      reply.type('text/html; charset=utf-8').send(renderApiPage(oneNonce(reply))),
-    );
+    await scope.register(addApiReference);
   };
   // Skip encapsulation, so that 404 responses also get the plugins' headers.
   void server.register(Object.assign(addAll, { [Symbol.for('skip-override')]: true }));

@@ -1,5 +1,6 @@
 /** Tests the pages in a browser against an in-memory panel, with site snapshots supplied by each test. */
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
+import { CONTRACT } from '../../web-admin/http/contract.js';
 import { EXAMPLE_DIRECTORY, exampleAlarms, exampleSeats } from '../support/browser/example-snapshot.js';
 import { findClipped } from '../support/browser/find-clipped.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
@@ -297,5 +298,43 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     release();
     await page.getByText('已同意').waitFor();
     assert.is(decisions, 1);
+  });
+});
+
+spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
+  it('is reported until a retry succeeds', async (t) => {
+    const pages = await PagesBrowser.open({ roles: ['securityAdministrator'] });
+    t.defer(() => pages.close());
+    const { page } = pages;
+    await page.route('**/api/accounts', (route) => route.abort(), { times: 1 });
+    await pages.goTo('accounts');
+    const alert = page.getByRole('alert').filter({ hasText: 'NO_ANSWER' });
+    await alert.waitFor();
+    const release = await holdBack(pages, '/api/accounts');
+    await Promise.all([page.waitForRequest('**/api/accounts'), alert.getByRole('button').click()]);
+    assert.ok(await alert.isVisible());
+    release();
+    await page.getByText('someone-0').waitFor();
+    assert.is(await alert.count(), 0);
+  });
+});
+
+spec('API reference page', { deadlineMs: 180_000 }, (it) => {
+  it('shows every route and its fields under the content security policy', async (t) => {
+    const pages = await PagesBrowser.open({ roles: ['auditor'] });
+    t.defer(() => pages.close());
+    const { page } = pages;
+    // Swagger UI is a 2 MB script, which starts slowly on a busy machine.
+    page.setDefaultTimeout(60_000);
+    await page.goto('https://panel.example/api');
+    const seat = page.locator('.opblock-post', { has: page.locator('[data-path="/api/seat"]') });
+    await seat.locator('.opblock-summary-control').click();
+    assert.is(await page.locator('.opblock').count(), Object.keys(CONTRACT).length);
+    await seat.getByText('"outcome"').waitFor();
+    await seat.getByRole('tab', { name: 'Schema' }).first().click();
+    await seat.getByRole('button', { name: 'Expand all' }).first().click();
+    for (const word of ['kind', 'pin', 'reason'])
+      await seat.getByText(word, { exact: true }).first().waitFor();
+    assert.equal(pages.errors, []);
   });
 });

@@ -14,6 +14,12 @@ export class ApiError extends Error {
   }
 }
 
+export function toApiError(error: unknown): ApiError {
+  if (error instanceof ApiError) return error;
+  const message = error instanceof Error ? error.message : String(error);
+  return new ApiError(0, { code: 'PAGE', message, action: '', retryable: false });
+}
+
 type Given<Part extends string, Value> = [Value] extends [undefined] ? object : Record<Part, Value>;
 export type Input<K extends ContractKey> = Given<'params', Params<K>> &
   Given<'query', Query<K>> &

@@ -1,7 +1,7 @@
 /** Translates API errors into the page's language where a text exists. */
 import type { ErrorBody } from '../http/endpoint.ts';
 import { codeText, type Texts } from './i18n.tsx';
-import { toApiError } from './use-query.ts';
+import { toApiError } from './api.ts';
 
 /** Returns the translated error, or undefined if only the server's English message is available. */
 export function knownErrorText(t: Texts, body: ErrorBody): string | undefined {

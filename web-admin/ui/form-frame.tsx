@@ -1,11 +1,10 @@
 /** Shared form behaviour: a busy state during submission, and server errors shown on their fields. */
 import { Button, Form, Modal, type FormInstance } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { ApiError } from './api.ts';
+import { toApiError, type ApiError } from './api.ts';
 import { showFieldErrors } from './form-errors.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { ErrorNotice } from './notice.tsx';
-import { toApiError } from './use-query.ts';
 
 export interface Submission {
   readonly isBusy: boolean;

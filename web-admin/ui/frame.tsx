@@ -17,6 +17,7 @@ import {
 } from '@ant-design/icons';
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, type ComponentType, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
 import { APPROVAL_READERS, mayDecide } from '../auth/model/approval-actions.ts';
 import { isWallBoard, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
@@ -29,7 +30,6 @@ import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
 import { useLive } from './live.ts';
 import { lazyPage, PageGuard } from './page-guard.tsx';
-import { goTo, useRoute } from './route.ts';
 import { hasRole, useSite } from './site-context.ts';
 import { StaleOverlay } from './stale-overlay.tsx';
 import type { TextKey } from './messages.ts';
@@ -158,6 +158,7 @@ function SiteLight(): ReactNode {
   const t = useTexts();
   const { picture, link } = useLive();
   const nowMs = useNow();
+  const [, navigate] = useLocation();
   const light = decideLight(link === 'open' ? picture : undefined);
   const { mood } = light;
   const count = 'count' in light ? light.count : 0;
@@ -167,7 +168,7 @@ function SiteLight(): ReactNode {
       type="button"
       className={`site-light site-light-${mood}`}
       onClick={() => {
-        goTo('overview');
+        navigate('/overview');
       }}
     >
       <span className={`dot dot-${mood}`} aria-hidden="true" />
@@ -270,13 +271,13 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
   const { t, language } = useI18n();
   const { account, directory } = useSite();
   const hospital = directory.hospital?.[language];
-  const route = useRoute();
-  const [name = ''] = route.split('/');
+  const [location, navigate] = useLocation();
+  const [, name = ''] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
   useEffect(() => {
     // Redirect wall board accounts to the wall page, which keeps its stream even while hidden.
-    if (isOnWall && name !== 'wall') goTo('wall');
-  }, [isOnWall, name]);
+    if (isOnWall && name !== 'wall') navigate('/wall');
+  }, [isOnWall, name, navigate]);
   const isAtSeat = hasRole(account, 'agent') || findAgent(directory, account.name) !== undefined;
   const allowed = PAGES.filter(
     ({ route: key, roles }) =>

@@ -1,19 +1,17 @@
 /** Shows the login page until there is a session, and the application afterwards. */
+import { useQuery } from '@tanstack/react-query';
 import { Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { SessionView } from '../features/login/api.ts';
-import type { SettingsView } from '../features/settings/api.ts';
 import { isWallBoard } from '../auth/model/roles.ts';
-import type { Directory } from '../site-state/directory.ts';
-import { callApi } from './api.ts';
+import { callApi, toApiError, type ApiError } from './api.ts';
 import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
 import { ErrorNotice } from './notice.tsx';
+import { QueryProvider, useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
-import { toApiError, useQuery } from './use-query.ts';
 import { Frame } from './frame.tsx';
 import { GivenPasswordPage, LoginPage } from '../features/login/ui/login-page.tsx';
 import { showLogin } from '../features/login/ui/use-log-out.ts';
-import type { ApiError } from './api.ts';
 
 export interface GateProps {
   readonly isDark: boolean;
@@ -52,12 +50,17 @@ function AuthenticatedApp({
   isDark,
   setDark,
 }: GateProps & AuthenticatedAppProps): ReactNode {
-  const readSettings = useCallback(
-    async (): Promise<readonly [SettingsView, Directory]> =>
-      Promise.all([callApi('GET /api/settings'), callApi('GET /api/directory')]),
-    [],
-  );
-  const [asked, again] = useQuery(readSettings);
+  const query = useQuery({
+    queryKey: ['site'],
+    queryFn: () => Promise.all([callApi('GET /api/settings'), callApi('GET /api/directory')]),
+    // Poll the directory: departments appear once call control responds, and change with the routing.
+    refetchInterval: ({ state }) =>
+      state.data?.[1].departments.length === 0 ? RETRY_MS : DIRECTORY_INTERVAL_MS,
+    refetchIntervalInBackground: true,
+  });
+  const { data: value, refetch } = query;
+  const error = useQueryError(query);
+  const again = useCallback(() => void refetch(), [refetch]);
   const isRefused = useLivePart((state) => state.isRefused);
   const leave = useCallback(() => {
     showLogin(setSession);
@@ -75,16 +78,7 @@ function AuthenticatedApp({
       if (found.state === 'open') reopenLive();
     }, reopenLive);
   }, [isRefused, setSession]);
-  const isIncomplete = asked.value !== undefined && asked.value[1].departments.length === 0;
-  useEffect(() => {
-    // Poll the directory: departments appear once call control responds, and change with the routing.
-    const timer = window.setInterval(again, isIncomplete ? RETRY_MS : DIRECTORY_INTERVAL_MS);
-    return () => {
-      window.clearInterval(timer);
-    };
-  }, [again, isIncomplete]);
   const { account } = session;
-  const { value } = asked;
   const site = useMemo(() => {
     if (account === undefined || value === undefined) return undefined;
     const [settings, directory] = value;
@@ -92,7 +86,7 @@ function AuthenticatedApp({
   }, [account, value, setSession, again, isDark]);
   if (account === undefined) return null;
   if (site === undefined)
-    return asked.state === 'failed' ? <ErrorNotice error={asked.error} again={again} /> : <Spin fullscreen />;
+    return error === undefined ? <Spin fullscreen /> : <ErrorNotice error={error} again={again} />;
   return (
     <Site value={site}>
       <Frame isDark={isDark} setDark={setDark} />
@@ -133,5 +127,9 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
     return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
   if (session.account?.isPasswordGiven === true)
     return <GivenPasswordPage session={session} setSession={setSession} />;
-  return <AuthenticatedApp session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
+  return (
+    <QueryProvider>
+      <AuthenticatedApp session={session} setSession={setSession} isDark={isDark} setDark={setDark} />
+    </QueryProvider>
+  );
 }

@@ -1,7 +1,6 @@
 /** Connects the page to the live site snapshot (web-admin/live/page-link.ts). */
 import { useSyncExternalStore } from 'react';
 import { PageLink, type PageState } from '../site-state/model/page-link.ts';
-import { currentRoute } from './route.ts';
 
 const POLL_INTERVAL_MS = 500;
 
@@ -33,7 +32,7 @@ const link = new PageLink({
     };
   },
   nowMs: () => Date.now(),
-  isSeen: () => !document.hidden || BACKGROUND_ROUTES.has(currentRoute()),
+  isSeen: () => !document.hidden || BACKGROUND_ROUTES.has(window.location.hash.replace(/^#\/?/, '')),
   onChange: () => {
     for (const listener of listeners) listener();
   },

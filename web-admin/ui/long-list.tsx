@@ -2,19 +2,18 @@
  * A paginated list, newest first. It states whether older entries exist, so that a truncated list is not mistaken for a
  * complete one.
  */
+import { useQuery, type QueryKey, type UseQueryResult } from '@tanstack/react-query';
 import { App, Button } from 'antd';
-import { useCallback, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { errorText } from './error-text.ts';
 import { useTexts } from './i18n.tsx';
-import { useQuery, type QueryState } from './use-query.ts';
 
 /** The page size, which `read` must use as its limit. */
 export const PAGE_SIZE = 200;
 
 export interface LongList<T> {
-  /** State of the query for the first page. */
-  readonly asked: QueryState<readonly T[]>;
-  readonly again: () => void;
+  /** The query for the first page. */
+  readonly query: UseQueryResult<readonly T[]>;
   readonly found: readonly T[];
   readonly isWhole: boolean;
   readonly readOlder: () => Promise<void>;
@@ -29,15 +28,16 @@ interface Older<T> {
 
 /**
  * Loads a list page by page.
- * @param read Returns the entries older than `last`, possibly including it. Must keep its identity while the query is
- *   the same (`useCallback`).
+ * @param queryKey Identifies the list. When it changes, the list is loaded from the start.
+ * @param read Returns the entries older than `last`, possibly including it.
  */
 export function useLongList<T>(
+  queryKey: QueryKey,
   read: (last: T | undefined) => Promise<readonly T[]>,
   idOf: (one: T) => string,
 ): LongList<T> {
-  const [asked, again] = useQuery(useCallback(() => read(undefined), [read]));
-  const { value } = asked;
+  const query = useQuery({ queryKey, queryFn: () => read(undefined) });
+  const { data: value } = query;
   const [more, setMore] = useState<Older<T>>();
   const older = more?.than === value ? more : undefined;
   const found = [...(value ?? []), ...(older?.entries ?? [])];
@@ -48,7 +48,7 @@ export function useLongList<T>(
     const entries = [...(older?.entries ?? []), ...next.filter((one) => !known.has(idOf(one)))];
     setMore({ than: value, entries, isWhole: next.length < PAGE_SIZE });
   };
-  return { asked, again, found, isWhole, readOlder };
+  return { query, found, isWhole, readOlder };
 }
 
 /** The footer of the list: a button that loads older entries, or a note that there are none. */

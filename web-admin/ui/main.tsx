@@ -5,6 +5,8 @@ import zhCN from 'antd/locale/zh_CN';
 import 'antd/dist/antd.css';
 import { StrictMode, useCallback, useMemo, useState, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { Router } from 'wouter';
+import { useHashLocation } from 'wouter/use-hash-location';
 import { LanguageProvider, type Language } from './i18n.tsx';
 import { nonce } from './style-nonce.ts';
 import { Gate } from './gate.tsx';
@@ -94,7 +96,10 @@ function Root(): ReactNode {
     >
       <AntApp>
         <LanguageProvider language={language} setLanguage={changeLanguage}>
-          <Gate isDark={isDark} setDark={changeTheme} />
+          {/* The route is kept in the URL fragment, which never reaches a server or its logs. */}
+          <Router hook={useHashLocation}>
+            <Gate isDark={isDark} setDark={changeTheme} />
+          </Router>
         </LanguageProvider>
       </AntApp>
     </ConfigProvider>

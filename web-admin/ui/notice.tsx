@@ -1,10 +1,11 @@
 /** Loading, empty and error states of a page. */
+import type { UseQueryResult } from '@tanstack/react-query';
 import { Alert, Button, Empty, Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import type { ApiError } from './api.ts';
 import { knownErrorText } from './error-text.ts';
 import { fixText, useI18n, useTexts } from './i18n.tsx';
-import type { QueryState } from './use-query.ts';
+import { useQueryError } from './queries.tsx';
 
 export function ErrorNotice({
   error,
@@ -42,16 +43,17 @@ export function ErrorNotice({
 }
 
 export function QueryResult<T>(props: {
-  readonly asked: QueryState<T>;
-  readonly again: () => void;
+  readonly query: UseQueryResult<T>;
   readonly isEmpty?: (value: T) => boolean;
   readonly emptyText?: string;
   readonly children: (value: T) => ReactNode;
 }): ReactNode {
-  const { asked, again, isEmpty, emptyText, children } = props;
+  const { query, isEmpty, emptyText, children } = props;
   const t = useTexts();
-  const { value } = asked;
-  const notice = asked.state === 'failed' ? <ErrorNotice error={asked.error} again={again} /> : null;
+  const { data: value } = query;
+  const error = useQueryError(query);
+  const notice =
+    error === undefined ? null : <ErrorNotice error={error} again={() => void query.refetch()} />;
   if (value === undefined) return notice ?? <Skeleton active paragraph={{ rows: 6 }} />;
   return (
     <>

@@ -1,6 +1,5 @@
 /** Tests the OpenAPI description, from which integrators generate clients. */
-import { renderApiPage } from '../../../../web-admin/http/api-page.js';
-import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
+import { CONTRACT } from '../../../../web-admin/http/contract.js';
 import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
 import { openPanel } from '../../../support/panel/open-panel.js';
 import { assert, spec } from '../../../support/spec.js';
@@ -21,23 +20,6 @@ async function readDescription(): Promise<Description> {
   const headers = panel.headers(await panel.logIn(['auditor']));
   return (await panel.server.inject({ url: '/api/openapi.json', headers })).json<Description>();
 }
-
-/** Returns the table rows that document one route, as text. */
-function rowsOf(key: ContractKey): readonly string[] {
-  const [, section = ''] = renderApiPage('').split(`<h2>${key}</h2>`);
-  return [...(section.split('</section>')[0] ?? '').matchAll(/<tr>(.*?)<\/tr>/g)].map(([, row = '']) =>
-    row.replaceAll(/<\/?td>/g, ' ').trim(),
-  );
-}
-
-spec('API reference page', (it) => {
-  it('lists the fields of a union request body and of the response', () => {
-    const rows = rowsOf('POST /api/seat').join();
-    for (const field of ['kind  body  login', 'pin  body', 'kind  body  logout', 'outcome  answer  string'])
-      assert.match(rows, field);
-    assert.match(rowsOf('POST /api/calls/search').join(), 'department  answer  string | null');
-  });
-});
 
 spec('OpenAPI description', (it) => {
   it("gives every route's response type, and JSON for errors", async () => {

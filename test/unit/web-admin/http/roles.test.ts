@@ -18,7 +18,17 @@ const PUBLIC = [
   'POST /api/session/house/answer',
 ];
 /** Routes that serve pages and are not in the API contract. */
-const PAGES = ['GET /', 'GET /status', 'GET /api', 'GET /api/openapi.json'];
+const PAGES = ['GET /', 'GET /status', 'GET /api/openapi.json'];
+/** Routes that Swagger UI adds. */
+const SWAGGER_UI = [
+  '/api',
+  '/api/',
+  '/api/json',
+  '/api/yaml',
+  '/api/static/index.html',
+  '/api/static/swagger-initializer.js',
+  '/api/static/*',
+];
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
 const endpointOf = (key: ContractKey): Endpoint => CONTRACT[key];
@@ -50,7 +60,7 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
         const methods = /\(([A-Z, ]+)\)/.exec(line)?.[1] ?? '';
         return methods.split(', ').filter((method) => method !== '' && method !== 'HEAD');
       });
-    assert.is(found.length, KEYS.length + PAGES.length);
+    assert.is(found.length, KEYS.length + PAGES.length + SWAGGER_UI.length);
   });
 
   it('every non-public route rejects unauthenticated requests', async () => {
@@ -108,13 +118,14 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
   it('the API documentation requires a login', async () => {
     const panel = await openPanel();
     const [viewer, program] = [await panel.logIn(['auditor']), await panel.logIn(['integration'])];
-    for (const url of ['/api', '/api/openapi.json']) {
+    for (const route of [...SWAGGER_UI, '/api/openapi.json']) {
+      const url = route.replace('*', 'index.css');
+      const ok = url.endsWith('/index.html') ? 302 : 200;
       const statusOf = async (cookie?: string): Promise<number> =>
         (await panel.server.inject({ url, headers: panel.headers(cookie) })).statusCode;
-      assert.equal([await statusOf(), await statusOf(program), await statusOf(viewer)], [401, 200, 200]);
+      assert.equal([await statusOf(), await statusOf(program), await statusOf(viewer)], [401, ok, ok], url);
+      assert.is(await statusOf(await panel.logIn(['wallBoard'])), 403, url);
     }
-    const page = await panel.server.inject({ url: '/api', headers: panel.headers(viewer) });
-    for (const key of KEYS) assert.ok(page.body.includes(`<h2>${key}</h2>`), key);
   });
 
   it('an account with two roles can access the routes of both', async () => {

@@ -1,4 +1,5 @@
 /** Page for panel accounts, their roles and the audit log. */
+import { useQuery } from '@tanstack/react-query';
 import {
   Alert,
   App,
@@ -13,7 +14,7 @@ import {
   Tag,
   Typography,
 } from 'antd';
-import { useCallback, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { AuditEntryView } from '../api.ts';
 import type { AccountView } from '../../login/api.ts';
 import { isApiClient } from '../../../auth/model/roles.ts';
@@ -27,7 +28,6 @@ import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { useQuery } from '../../../ui/use-query.ts';
 import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface Values {
@@ -198,8 +198,8 @@ function Accounts(): ReactNode {
   const t = useTexts();
   const { account: own } = useSite();
   const { message } = App.useApp();
-  const read = useCallback(() => callApi('GET /api/accounts'), []);
-  const [asked, again] = useQuery(read);
+  const query = useQuery({ queryKey: ['accounts'], queryFn: () => callApi('GET /api/accounts') });
+  const again = (): void => void query.refetch();
   const [shown, setShown] = useState<{ readonly account: AccountView | undefined }>();
   const mayChange = hasRole(own, 'securityAdministrator');
   const revoke = ({ accountId }: AccountView): void => {
@@ -225,7 +225,7 @@ function Accounts(): ReactNode {
           {t('account.add')}
         </Button>
       ) : null}
-      <QueryResult asked={asked} again={again}>
+      <QueryResult query={query}>
         {(accounts) => (
           <>
             <NotSeparated accounts={accounts} />
@@ -321,9 +321,9 @@ function Audit(): ReactNode {
   const translator = useTranslator();
   const { t } = translator;
   const { settings } = useSite();
-  const { asked, again, found, isWhole, readOlder } = useLongList(readAudit, entryIdOf);
+  const { query, found, isWhole, readOlder } = useLongList(['audit'], readAudit, entryIdOf);
   return (
-    <QueryResult asked={asked} again={again} isEmpty={(entries) => entries.length === 0}>
+    <QueryResult query={query} isEmpty={(entries) => entries.length === 0}>
       {() => (
         <>
           <Table<AuditEntryView>

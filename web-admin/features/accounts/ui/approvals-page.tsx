@@ -197,7 +197,8 @@ export default function ApprovalsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const [isAsking, setAsking] = useState(false);
-  const { asked, again, found, isWhole, readOlder } = useLongList(readApprovals, approvalIdOf);
+  const { query, found, isWhole, readOlder } = useLongList(['approvals'], readApprovals, approvalIdOf);
+  const again = (): void => void query.refetch();
   useReloadOnChange(again);
   return (
     <>
@@ -214,12 +215,7 @@ export default function ApprovalsPage(): ReactNode {
           </Button>
         ) : null}
       </div>
-      <QueryResult
-        asked={asked}
-        again={again}
-        isEmpty={(all) => all.length === 0}
-        emptyText={t('approval.none')}
-      >
+      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('approval.none')}>
         {() => (
           <>
             {found.map((one) => (

@@ -1,8 +1,9 @@
 /** CDR search, call step details and CSV export. */
+import { useQuery } from '@tanstack/react-query';
 import { App, Button, DatePicker, Drawer, Form, Input, Select, Switch, Table, Tag, Timeline } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
 import 'dayjs/locale/zh-cn';
-import { useCallback, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { lastDays, periodOf, type Days } from '../model/whole-days.ts';
@@ -14,7 +15,6 @@ import { nodeNowMs } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
-import { useQuery } from '../../../ui/use-query.ts';
 import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface SearchValues {
@@ -37,11 +37,13 @@ function CallSteps({ callId, close }: { readonly callId: string; readonly close:
   const translator = useTranslator();
   const { t, department, seat } = translator;
   const { settings } = useSite();
-  const read = useCallback(() => callApi('GET /api/calls/:callId', { params: { callId } }), [callId]);
-  const [asked, again] = useQuery(read);
+  const query = useQuery({
+    queryKey: ['call', callId],
+    queryFn: () => callApi('GET /api/calls/:callId', { params: { callId } }),
+  });
   return (
     <Drawer open onClose={close} title={t('calls.ladder')} size={460}>
-      <QueryResult asked={asked} again={again}>
+      <QueryResult query={query}>
         {({ call, steps, triggers }) => (
           <>
             <p>
@@ -163,15 +165,12 @@ export function CdrWriter(): ReactNode {
     days: lastDays(1, nodeNowMs(), settings.zone),
   }));
   const [chosen, setChosen] = useState<string>();
-  const read = useCallback(
-    (last: Cdr | undefined) => {
-      const before = last === undefined ? {} : { beforeMs: last.openedWallMs, beforeId: last.callId };
-      const body = { ...queryOf(wanted, settings.zone), ...before, limit: PAGE_SIZE };
-      return callApi('POST /api/calls/search', { body });
-    },
-    [wanted, settings.zone],
-  );
-  const { asked, again, found, isWhole, readOlder } = useLongList(read, callIdOf);
+  const read = (last: Cdr | undefined): Promise<readonly Cdr[]> => {
+    const before = last === undefined ? {} : { beforeMs: last.openedWallMs, beforeId: last.callId };
+    const body = { ...queryOf(wanted, settings.zone), ...before, limit: PAGE_SIZE };
+    return callApi('POST /api/calls/search', { body });
+  };
+  const { query, found, isWhole, readOlder } = useLongList(['cdrs', wanted, settings.zone], read, callIdOf);
   const duration = (ms: number | null): string => (ms === null ? '' : durationText(ms));
   const columns = [
     {
@@ -234,16 +233,11 @@ export function CdrWriter(): ReactNode {
         first={wanted}
         search={(next) => {
           // For an unchanged query, keep the current results until the response arrives.
-          if (JSON.stringify(next) === JSON.stringify(wanted)) again();
+          if (JSON.stringify(next) === JSON.stringify(wanted)) void query.refetch();
           else setWanted(next);
         }}
       />
-      <QueryResult
-        asked={asked}
-        again={again}
-        isEmpty={(calls) => calls.length === 0}
-        emptyText={t('records.none')}
-      >
+      <QueryResult query={query} isEmpty={(calls) => calls.length === 0} emptyText={t('records.none')}>
         {() => (
           <>
             <Table<Cdr>

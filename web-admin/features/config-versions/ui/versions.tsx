@@ -2,12 +2,11 @@
 import { App, Button, Popconfirm, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { VersionView } from '../api.ts';
-import type { ApiError } from '../../../ui/api.ts';
+import { toApiError, type ApiError } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import { toApiError } from '../../../ui/use-query.ts';
 
 /** Runs a user action, shows its success message or error, and reloads the data. */
 export function useActions(again: () => void) {

@@ -2,13 +2,12 @@
 import { App, Button, Card, Divider, Form, Input, QRCode, Steps, Typography, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { SessionView } from '../api.ts';
-import { callApi, type ApiError } from '../../../ui/api.ts';
+import { callApi, toApiError, type ApiError } from '../../../ui/api.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LanguageButton } from '../../../ui/language-button.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { authenticateWithPasskey } from '../../../ui/passkeys.ts';
-import { toApiError } from '../../../ui/use-query.ts';
 import { useTitle } from '../../../ui/use-title.ts';
 import type { GateProps } from '../../../ui/gate.tsx';
 import { DemoLogin } from './demo-login.tsx';

@@ -1,11 +1,10 @@
 /** Logout, shared by all pages. */
 import { App } from 'antd';
 import type { SessionView } from '../api.ts';
-import { callApi } from '../../../ui/api.ts';
+import { callApi, toApiError } from '../../../ui/api.ts';
 import { keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import { toApiError } from '../../../ui/use-query.ts';
 
 /**
  * Shows the login page after a session ends. It fetches the session state, which lists the login options such as single

@@ -3,13 +3,12 @@ import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } 
 import { useState, type ReactNode } from 'react';
 import { RESTARTABLE, type RestartableService } from '../../../../firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
-import { callApi } from '../../../ui/api.ts';
+import { callApi, toApiError } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError } from '../../../ui/use-query.ts';
 import { moodOf } from '../../overview/ui/site-topology.tsx';
 import { decideFailureImpact } from '../../../site-state/model/decide-failure-impact.ts';
 import { daemonDetail } from './daemon-texts.ts';

@@ -2,10 +2,10 @@
 import { ExpandOutlined } from '@ant-design/icons';
 import { Button, Card, Skeleton, Tooltip } from 'antd';
 import type { ReactNode } from 'react';
+import { useLocation } from 'wouter';
 import { useNow } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { goTo } from '../../../ui/route.ts';
 import { Flow } from './flow.tsx';
 import { Alarms, Capacity, EmergencyLight, Figures, QueueCard } from './overview-parts.tsx';
 import { Topology } from './site-topology.tsx';
@@ -14,6 +14,7 @@ export function OverviewPage(): ReactNode {
   const t = useTexts();
   const { picture } = useLive();
   const nowMs = useNow();
+  const [, navigate] = useLocation();
   if (picture === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
   return (
     <>
@@ -23,7 +24,7 @@ export function OverviewPage(): ReactNode {
           <Button
             icon={<ExpandOutlined />}
             onClick={() => {
-              goTo('wall');
+              navigate('/wall');
             }}
           >
             {t('overview.wall')}

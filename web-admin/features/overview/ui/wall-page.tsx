@@ -4,7 +4,8 @@
  */
 import { LogoutOutlined, ShrinkOutlined } from '@ant-design/icons';
 import { Button, Popconfirm } from 'antd';
-import { useEffect, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
 import { isWallBoard } from '../../../auth/model/roles.ts';
 import { decideWallQueues } from '../../../site-state/model/decide-wall-queues.ts';
 import type { SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snapshot.ts';
@@ -12,7 +13,6 @@ import { timeText, useNow, useTimeOfDay } from '../../../ui/clock.ts';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LinkStrip } from '../../../ui/link-strip.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { goTo } from '../../../ui/route.ts';
 import { useSite } from '../../../ui/site-context.ts';
 import { StaleOverlay } from '../../../ui/stale-overlay.tsx';
 import { useLogOut } from '../../login/ui/use-log-out.ts';
@@ -40,11 +40,7 @@ function useScale(): number {
   return value;
 }
 
-function leave(): void {
-  goTo('overview');
-}
-
-function useEscape(): void {
+function useEscape(leave: () => void): void {
   useEffect(() => {
     const press = ({ key }: KeyboardEvent): void => {
       if (key === 'Escape') leave();
@@ -53,12 +49,16 @@ function useEscape(): void {
     return () => {
       window.removeEventListener('keydown', press);
     };
-  }, []);
+  }, [leave]);
 }
 
 function LeaveButton(): ReactNode {
   const t = useTexts();
-  useEscape();
+  const [, navigate] = useLocation();
+  const leave = useCallback(() => {
+    navigate('/overview');
+  }, [navigate]);
+  useEscape(leave);
   return (
     <Button type="text" aria-label={t('overview.leaveWall')} icon={<ShrinkOutlined />} onClick={leave} />
   );

@@ -1,16 +1,16 @@
 /** Page for listening to prompts and replacing them with custom recordings. */
 import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
+import { useQuery } from '@tanstack/react-query';
 import { App, Button, Popconfirm, Segmented, Table, Tag, Upload } from 'antd';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { PromptView } from '../api.ts';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
-import { callApi, urlOf, type ApiError } from '../../../ui/api.ts';
+import { callApi, toApiError, urlOf, type ApiError } from '../../../ui/api.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { ErrorNotice, QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError, useQuery } from '../../../ui/use-query.ts';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
 
 const keyOf = ({ language, name }: PromptView): string => `${language}/${name}`;
@@ -127,8 +127,8 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
 export default function PromptsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const read = useCallback(() => callApi('GET /api/prompts'), []);
-  const [asked, again] = useQuery(read);
+  const query = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+  const again = (): void => void query.refetch();
   const [language, setLanguage] = useState('zh-CN');
   const [error, setError] = useState<ApiError>();
   const [playing, play] = usePlayer();
@@ -138,12 +138,7 @@ export default function PromptsPage(): ReactNode {
       <h1>{t('nav.prompts')}</h1>
       <p className="hint">{t('prompt.help')}</p>
       {error === undefined ? null : <ErrorNotice error={error} />}
-      <QueryResult
-        asked={asked}
-        again={again}
-        isEmpty={(prompts) => prompts.length === 0}
-        emptyText={t('prompt.none')}
-      >
+      <QueryResult query={query} isEmpty={(prompts) => prompts.length === 0} emptyText={t('prompt.none')}>
         {(prompts) => (
           <>
             <Segmented

@@ -1,13 +1,13 @@
 /** The routing page: the rules, their versions and dry runs. */
+import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card } from 'antd';
-import { useCallback, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { describeDryRun } from '../model/describe-dry-run.ts';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { callApi } from '../../../ui/api.ts';
 import { useI18n } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { useQuery } from '../../../ui/use-query.ts';
 import { RollBackButton, useActions, VersionsTable } from '../../config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
 import { readActive, readRefusal } from './read-routing.ts';
@@ -25,8 +25,8 @@ function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
 export default function RoutingPage(): ReactNode {
   const { t } = useI18n();
   const { account } = useSite();
-  const read = useCallback(() => callApi('GET /api/routing'), []);
-  const [asked, again] = useQuery(read);
+  const query = useQuery({ queryKey: ['routing'], queryFn: () => callApi('GET /api/routing') });
+  const again = (): void => void query.refetch();
   const { act, isBusy, notice } = useActions(again);
   const [run, showRun] = useDryRun();
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
@@ -41,7 +41,7 @@ export default function RoutingPage(): ReactNode {
         <h1>{t('nav.routing')}</h1>
         {mayChange ? (
           <RollBackButton
-            versions={asked.value?.versions ?? []}
+            versions={query.data?.versions ?? []}
             isBusy={isBusy}
             rollBack={(insteadOf) => {
               act(
@@ -53,7 +53,7 @@ export default function RoutingPage(): ReactNode {
         ) : null}
       </div>
       {notice}
-      <QueryResult asked={asked} again={again}>
+      <QueryResult query={query}>
         {(answer) =>
           !answer.isEditable ? (
             <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />

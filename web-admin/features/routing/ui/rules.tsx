@@ -16,10 +16,9 @@ import {
   SECTIONS,
   type Section,
 } from '../model/edit-routing.ts';
-import { callApi } from '../../../ui/api.ts';
+import { callApi, toApiError } from '../../../ui/api.ts';
 import { useSubmission, type Submission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
-import { toApiError } from '../../../ui/use-query.ts';
 import { RuleForm } from './rule-forms.tsx';
 import { RuleTable } from './rule-tables.tsx';
 import { useDraft, type Draft } from './use-draft.ts';

@@ -1,17 +1,17 @@
 /** Form for the hospital's call-handling settings. Each save creates a version that can be rolled back. */
+import { useQuery } from '@tanstack/react-query';
 import { Alert, App, Button, Card, Form, Input, Select, Skeleton } from 'antd';
-import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import type { Settings } from '../../../../firmware-config/schema/settings.ts';
 import type { SettingsResponse } from '../api.ts';
 import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
-import { callApi } from '../../../ui/api.ts';
+import { callApi, toApiError } from '../../../ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError, useQuery } from '../../../ui/use-query.ts';
 import { RollBackButton, useActions, VersionsTable } from '../../config-versions/ui/versions.tsx';
 import { CodeList, LanguageField, NumberField } from './settings-fields.tsx';
 
@@ -266,15 +266,18 @@ function SettingsForm(props: {
 export function HospitalSettings(): ReactNode {
   const t = useTexts();
   const { account, directory, refresh } = useSite();
-  const read = useCallback(() => callApi('GET /api/settings/versions'), []);
-  const [asked, again] = useQuery(read);
+  const query = useQuery({
+    queryKey: ['settingsVersions'],
+    queryFn: () => callApi('GET /api/settings/versions'),
+  });
+  const again = (): void => void query.refetch();
   const { act, isBusy, notice } = useActions(() => {
     again();
     refresh();
   });
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
   return (
-    <QueryResult asked={asked} again={again}>
+    <QueryResult query={query}>
       {({ status, versions = [] }) =>
         status === undefined ? (
           <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />

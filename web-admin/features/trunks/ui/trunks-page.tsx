@@ -2,13 +2,12 @@
 import { App, Button, Skeleton, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
-import { callApi, type ApiError } from '../../../ui/api.ts';
+import { callApi, toApiError, type ApiError } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { toApiError } from '../../../ui/use-query.ts';
 import type { SnapshotTest, SnapshotTrunk } from '../../../site-state/site-snapshot.ts';
 
 /** Shows the registration of each service address with the carrier. */
