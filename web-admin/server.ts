@@ -61,7 +61,7 @@ export interface PanelOptions {
   readonly settings: SettingsView;
   /** Without it the server uses plain HTTP, over which users cannot log in. */
   readonly tls?: { readonly key: string; readonly cert: string };
-  /** The build output of web-admin/pages. Without it, / serves only the node status page. */
+  /** The build output of web-admin/ui. Without it, / serves only the node status page. */
   readonly pages?: { readonly folder: string; readonly template: string };
 }
 

@@ -68,7 +68,7 @@ export interface CallControlOptions {
   readonly ports: TrunkRegistrarOptions['ports'];
   /** Returns the credentials of a trunk that requires authentication. */
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
-  /** Whether this node is isolated: it has started but is not yet cleared for full service (cluster/standing). */
+  /** Whether this node is isolated: it has started but is not yet cleared for full service (cluster/site-role). */
   readonly isIsolated: () => Promise<boolean>;
   /**
    * Whether the DR site is serving the hospital, so that carriers should send their calls there (continuity rule 7).

@@ -1,7 +1,7 @@
 /**
  * Entry point of a node's call control: calls, queues, seats and emergencies.
  *
- *     node dist/appliance/main.js --site FILE --node FILE --telephony FILE --routing FILE
+ *     node dist/appliance/call-control/main.js --site FILE --node FILE --telephony FILE --routing FILE
  *
  * Invariant: no call waits for the store, the panel or the partner's call control, and no call ends because this
  * process does. The SIP engine keeps the dialogs and rtpengine keeps the media (docs/developer/continuity.md).

@@ -26,7 +26,7 @@ export interface NodeReport {
   readonly daemons: readonly DaemonHealth[];
   readonly serviceAddresses: readonly ReportedAddress[];
   readonly voters: readonly ReportedVoter[];
-  /** When this node became isolated (cluster/standing), or null if it is not isolated. */
+  /** When this node became isolated (cluster/site-role), or null if it is not isolated. */
   readonly isolatedSinceWallMs: number | null;
   /** Whether this node is fenced because the DR site serves the hospital. */
   readonly isFenced: boolean;

@@ -1,4 +1,4 @@
-/** Requests the restart of a service on this node (firmware-config/restart-orders.ts). */
+/** Requests the restart of a service on this node (firmware-config/paths/restart-commands.ts). */
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';

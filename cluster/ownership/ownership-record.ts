@@ -45,7 +45,7 @@ export interface OwnershipRecord extends OwnershipClaim {
   readonly partnerAheadMs?: number;
   /** Why the publisher is not ready to receive an address, as a clause that refers to it as "it". */
   readonly unfit?: string;
-  /** The publisher is isolated: its site role has not been confirmed since it booted (cluster/standing). */
+  /** The publisher is isolated: its site role has not been confirmed since it booted (cluster/site-role). */
   readonly isIsolated?: true;
 }
 

@@ -14,7 +14,7 @@ export interface FailoverStoreOptions {
   readonly clock: Clock;
   /** Time after which the preferred store is tried again. Default 30 s. */
   readonly returnMs?: number;
-  /** Whether writes are currently forbidden (cluster/standing). Never rejects. */
+  /** Whether writes are currently forbidden (cluster/site-role). Never rejects. */
   readonly isClosed?: () => Promise<boolean>;
 }
 

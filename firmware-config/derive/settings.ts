@@ -1,6 +1,6 @@
 /**
  * The settings config: the part of the telephony config that defines how callers are served, which the hospital
- * replaces as a whole at run time. Data about individual agents and seats is in people.ts. Pure.
+ * replaces as a whole at run time. Data about individual agents and seats is in staff.ts. Pure.
  */
 import type { Routing } from '../schema/routing.js';
 import type { Settings } from '../schema/settings.js';

@@ -9,7 +9,7 @@ export interface VrrpFiles {
   readonly notifyFifo: string;
   /** The last states that the node service read from the FIFO. Deleted when keepalived starts. */
   readonly lastStates: string;
-  /** Holds the reason why keepalived must not start here (services/refuse-twin.ts). Empty if it may start. */
+  /** Holds the reason why keepalived must not start here (services/reject-duplicate-node.ts). Empty if it may start. */
   readonly verdict: string;
   /** The track file of a home node's address. Its number is added to the instance's base priority. */
   weight(home: string): string;

@@ -1,6 +1,6 @@
 /**
  * Checks new config files against the changes made in the panel, as the local call control stores them
- * (appliance/accepted-document.ts). If the two conflict, call control discards the changes and uses its installed
+ * (appliance/call-control/config/active-config.ts). If the two conflict, call control discards the changes and uses its installed
  * config, and recently added emergency numbers would stop working.
  */
 import { existsSync } from 'node:fs';

@@ -2,7 +2,7 @@
  * Preflight check: verifies that this host can run as a node and that its configs leave no caller unserved, and renders
  * the node's files.
  *
- *     node dist/firmware-config/check/check-main.js SITE.json NODE.json \
+ *     node dist/firmware-config/preflight/check-main.js SITE.json NODE.json \
  *       [--telephony FILE --routing FILE] [--render DIR]
  *
  * Prints "ok" and exits with 0, or prints one problem per line with its fix and exits with 1. Invalid arguments exit

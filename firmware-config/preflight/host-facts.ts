@@ -1,5 +1,5 @@
 /**
- * Facts about a host before a node starts on it. read-world-facts.ts collects them and decide-world-problems.ts
+ * Facts about a host before a node starts on it. read-host-facts.ts collects them and decide-host-problems.ts
  * evaluates them.
  */
 

@@ -174,7 +174,7 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
   ];
 }
 
-/** Renders the units that execute restart requests from the panel (restart-orders.ts). */
+/** Renders the units that execute restart requests from the panel (restart-commands.ts). */
 export function renderRestartUnits(node: NodeConfig): readonly NamedUnit[] {
   const folder = restartFolder(node);
   // Without reset-failed, systemd would refuse to restart a service that has hit its start limit.

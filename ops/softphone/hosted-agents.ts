@@ -81,7 +81,7 @@ export class HostedAgents {
   }
 
   /**
-   * Executes a command and returns the result documented in ua-orders.ts.
+   * Executes a command and returns the result documented in ua-commands.ts.
    * @throws Error if the command cannot be executed.
    */
   async execute(command: UaCommand): Promise<unknown> {

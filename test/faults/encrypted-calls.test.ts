@@ -131,7 +131,7 @@ spec('an SRTP call', { deadlineMs: 120_000 }, (it, before) => {
     const before = await getReports();
     const isBack = new Set<string>();
     // Re-register both phones now, so that they would not notice the failure on their own for ten seconds
-    // (ops/lab/ua/sip-wire.ts).
+    // (ops/softphone/sip-wire.ts).
     for (const { extension } of [phone, tcp]) await lab.phones.register(extension);
     // The partner learns of connected clients once per second (cluster/ownership/stranded-connections.ts).
     await clock.sleep(1500);

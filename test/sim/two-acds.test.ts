@@ -23,7 +23,7 @@ interface LinkMessage {
 }
 
 /**
- * Two linked ACDs. Messages are sent in the same order as in production (dispatcher.ts, partner.ts): ring outcomes,
+ * Two linked ACDs. Messages are sent in the same order as in production (acd.ts, partner-sync.ts): ring outcomes,
  * then state records, then requests.
  */
 class Pair {

@@ -1,5 +1,5 @@
 /**
- * Simulates heavy overload with the real ACD (dispatcher.ts) of one or two nodes on a fake clock. Seats answer
+ * Simulates heavy overload with the real ACD (acd.ts) of one or two nodes on a fake clock. Seats answer
  * immediately and handling times are exponentially distributed. Call setup and messages between partners take no time.
  */
 import { Acd } from '../../appliance/call-control/acd/acd.js';

@@ -84,7 +84,7 @@ export function recordSuccess(attempts: LoginAttempts, account: string, address:
 }
 
 /**
- * Returns the lockout subject for a user name. All spellings that could match one account, locally (identity-book.ts)
+ * Returns the lockout subject for a user name. All spellings that could match one account, locally (identity-cache.ts)
  * or in a directory that ignores case, accents, width and spaces, map to the same subject. Similar-looking names
  * therefore share a lockout.
  */

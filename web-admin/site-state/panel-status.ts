@@ -1,4 +1,4 @@
-/** Builds the node status that page.ts shows and /api/status returns. Pure. */
+/** Builds the node status that status-page.ts shows and /api/status returns. Pure. */
 import Type, { type Static } from 'typebox';
 import { frozen, type Frozen } from '../http/endpoint.js';
 import { DaemonView, ServiceAddressView } from './site-snapshot.js';

@@ -1,5 +1,5 @@
 /**
- * Schema of the site snapshot that pages and API clients receive, with a description of each field. live-picture.ts
+ * Schema of the site snapshot that pages and API clients receive, with a description of each field. build-site-snapshot.ts
  * builds it.
  */
 import Type, { type Static } from 'typebox';

@@ -1,4 +1,4 @@
-/** Connects the page to the live site snapshot (web-admin/live/page-link.ts). */
+/** Connects the page to the live site snapshot (web-admin/site-state/model/page-link.ts). */
 import { useSyncExternalStore } from 'react';
 import { PageLink, type PageState } from '../site-state/model/page-link.ts';
 

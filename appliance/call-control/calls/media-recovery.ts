@@ -309,7 +309,7 @@ export class MediaRecovery {
 
   /**
    * Renews the SRTP keys after a restart of rtpengine or call control, or after a takeover with a stale replica
-   * (copied-counters.ts; continuity rule 17). One party is rekeyed, or both if rtpengine has a separate key with each.
+   * (srtp-counter-sync.ts; continuity rule 17). One party is rekeyed, or both if rtpengine has a separate key with each.
    * This needs a new rtpengine session, because keys and counters restart only with new ports (RFC 4568 7.1.4). A held
    * or queued call keeps its music and is rekeyed once two parties are talking. A phone whose connection was lost with
    * the node is retried until it reconnects. Never rejects.

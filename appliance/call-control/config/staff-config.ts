@@ -1,6 +1,6 @@
 /**
  * The staff configuration, which can change at run time: agents with their PINs, departments and skills, and the role
- * of each seat. Like the routing, it is kept in the store and in a local file (accepted-document.ts).
+ * of each seat. Like the routing, it is kept in the store and in a local file (active-config.ts).
  */
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import {

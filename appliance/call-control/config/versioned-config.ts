@@ -1,6 +1,6 @@
 /**
  * Manages the versions of a configuration document in the store, which users propose, activate and roll back, and the
- * version that is active on this node (accepted-document.ts).
+ * version that is active on this node (active-config.ts).
  */
 import type {
   ConfigVersionsPort,

@@ -103,7 +103,7 @@ const HANDOFF_RETENTION_MS_MAX = 10_000;
 const HANDOFF_POLL_INTERVAL_MS = 1000;
 /** Maximum clock difference between partners; with more, planned moves are refused. */
 const CLOCK_SKEW_MS_MAX = 2000;
-/** Twice the interval for which writes are batched (redis-live-facts.ts, redis-continuity.ts). */
+/** Twice the interval for which writes are batched (redis-live-records.ts, redis-continuity.ts). */
 const PARTNER_WRITES_MS = 10;
 
 /** Whether the caller was connected when the node failed and has since disappeared without a BYE. */

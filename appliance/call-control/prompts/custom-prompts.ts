@@ -1,6 +1,6 @@
 /**
  * Tracks which custom recordings replace built-in prompts, from the index that this node's panel writes
- * (firmware-config/panel-files.ts). The index is polled every second and never read on the call path.
+ * (firmware-config/paths/panel-files.ts). The index is polled every second and never read on the call path.
  */
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';

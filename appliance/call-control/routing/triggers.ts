@@ -1,6 +1,6 @@
 /**
  * Applies triggers to local calls: DTMF digits, keywords from people or recognisers, and the agent's hot key. The rules
- * decide the action (routing/decide-trigger.ts), and each trigger is recorded with its outcome.
+ * decide the action (routing/model/decide-trigger.ts), and each trigger is recorded with its outcome.
  */
 import type { Log } from '../../../cluster/base/log.js';
 import { staysConnected } from '../calls/model/call-draft.js';

@@ -31,7 +31,7 @@ export interface DialogRecoveryOptions {
 export const TAG = 'calls';
 /**
  * Long enough for call control, which polls the addresses every 50 ms, to hand off the calls of one that has moved
- * (own-generation.ts).
+ * (address-ownership.ts).
  */
 const HANDOFF_GRACE_MS = 1000;
 /** Live state that hangs or restarts is back within this time. */

@@ -77,7 +77,7 @@ export class TrunkCapacity {
     return isEmergency ? [...free, ...watch.inOrder(all.filter((id) => full.has(id)))] : free;
   }
 
-  /** Backup chains have no cycles (firmware-config/check-telephony.ts). */
+  /** Backup chains have no cycles (firmware-config/validate/check-telephony.ts). */
   #backupsOf(trunkId: string): readonly string[] {
     const backups = this.#options.trunks.filter(({ backupFor }) => backupFor === trunkId);
     return backups.flatMap(({ id }) => [id, ...this.#backupsOf(id)]);

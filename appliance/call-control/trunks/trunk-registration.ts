@@ -26,7 +26,7 @@ export interface TrunkRegistrarOptions {
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
   readonly signalling: Pick<SignallingPort, 'register'>;
   /**
-   * Whether this node is isolated. It must then not take a registration from the node that has it (cluster/standing).
+   * Whether this node is isolated. It must then not take a registration from the node that has it (cluster/site-role).
    * Never rejects.
    */
   readonly isIsolated: () => Promise<boolean>;

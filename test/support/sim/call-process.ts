@@ -1,6 +1,6 @@
 /**
  * A simulated call-control process. It uses the product's real decision logic and starts it in the same order as
- * appliance/main.ts.
+ * appliance/call-control/main.ts.
  */
 import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
 import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';

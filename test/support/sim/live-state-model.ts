@@ -3,7 +3,7 @@ import type { FakeClock } from '../../../cluster/base/clock.js';
 import type { LiveRecordKind, LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { ProcessClock } from './process-clock.js';
 
-/** Changes are batched, written and then replicated (redis-live-facts.ts). */
+/** Changes are batched, written and then replicated (redis-live-records.ts). */
 const BATCH_MS = 5;
 const REPLICATION_MS = 1;
 

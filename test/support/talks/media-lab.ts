@@ -1,5 +1,5 @@
 /**
- * Runs call sessions (running-call.ts) with phones that send real RTP through a real rtpengine; only SIP is omitted.
+ * Runs call sessions (call-session.ts) with phones that send real RTP through a real rtpengine; only SIP is omitted.
  * Each phone sends its own tone, so tests can check which party hears which.
  */
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Role groups, and which callers an account may see. Route permissions are in web-admin/api/contract.ts. Pure. */
+/** Role groups, and which callers an account may see. Route permissions are in web-admin/http/contract.ts. Pure. */
 import type { Role } from '../../../firmware-config/schema/roles.js';
 
 /** Roles that may change routing, settings, agents and prompts, and operate nodes. */

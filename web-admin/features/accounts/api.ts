@@ -24,7 +24,7 @@ const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') 
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
   revision: Type.Integer(),
-  /** A node of a later release may report other kinds (identity/approval-actions.ts). */
+  /** A node of a later release may report other kinds (auth/model/approval-actions.ts). */
   kind: Type.String(),
   /** The ID of the action's target, or a free-text description of the action. */
   subject: Type.String(),

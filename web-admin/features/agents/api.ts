@@ -27,7 +27,7 @@ const agentParams = Type.Object(
   strict,
 );
 
-/** Seat commands, equivalent to the feature codes dialled at the phone (appliance/call/feature-codes.ts). */
+/** Seat commands, equivalent to the feature codes dialled at the phone (appliance/call-control/routing/model/feature-codes.ts). */
 const SeatCommand = Type.Union(
   [
     Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),

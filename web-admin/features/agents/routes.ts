@@ -47,7 +47,7 @@ function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts)
 
 type SeatCommand = Body<'POST /api/seat'>;
 
-/** Returns the digits that would be dialled after the feature code (appliance/call/feature-codes.ts). */
+/** Returns the digits that would be dialled after the feature code (appliance/call-control/routing/model/feature-codes.ts). */
 function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
   switch (command.kind) {
     case 'login':

@@ -14,7 +14,7 @@ export interface RecordingFolderPort {
   writeIndex(index: Readonly<Record<string, string>>): Promise<void>;
 }
 
-/** The paths are defined in firmware-config/panel-files.ts. */
+/** The paths are defined in firmware-config/paths/panel-files.ts. */
 export interface RecordingFiles {
   readonly recordings: string;
   readonly recordingsIndex: string;

@@ -1,5 +1,5 @@
 /**
- * The state machine of an agent at a seat. Pure. The ACD is notified of the seat's state (queue/seat.ts); logins are
+ * The state machine of an agent at a seat. Pure. The ACD is notified of the seat's state (acd/model/seat.ts); logins are
  * authorised beforehand (pin-attempts.ts).
  *
  *     loggedOut ──login──► ready ◄──────────── ready ─────────────┐

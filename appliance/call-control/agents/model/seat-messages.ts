@@ -29,5 +29,5 @@ export type SeatMessage =
   | { readonly kind: 'ringing'; readonly seatIds: readonly string[] }
   /** All seats that are in a feature-code call to the sender, such as `*13`. */
   | { readonly kind: 'dialling'; readonly seatIds: readonly string[] }
-  /** The PIN attempts of an agent or a seat (pin-locks.ts), on whichever node they were made. */
+  /** The PIN attempts of an agent or a seat (pin-lockout.ts), on whichever node they were made. */
   | { readonly kind: 'pinAttempts'; readonly id: string; readonly attempts: PinAttempts };

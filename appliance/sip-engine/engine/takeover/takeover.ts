@@ -59,7 +59,7 @@ const EQUAL_SEQ_MS = 32_000;
 const REFRESH_WITHIN_MS = 30_000;
 
 /**
- * How long released calls are kept. Call control reports within 10 s that the partner has them (appliance/takeover.ts),
+ * How long released calls are kept. Call control reports within 10 s that the partner has them (appliance/call-control/failover/takeover.ts),
  * unless it has crashed.
  */
 const RELEASE_TIMEOUT_MS = 12_000;

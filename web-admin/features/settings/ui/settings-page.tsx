@@ -7,7 +7,7 @@ import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { HospitalSettings } from './hospital-settings.tsx';
 import { OwnAccount } from './own-account.tsx';
 
-/** Roles that may read the call-handling settings (api/settings-api.ts). */
+/** Roles that may read the call-handling settings (settings/api.ts). */
 const READERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'];
 
 function SetUp(): ReactNode {
